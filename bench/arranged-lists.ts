@@ -4,7 +4,7 @@
 import {sql} from 'kysely'
 import {type Client, serve} from '../test/support/app.ts'
 import {sortableListCases} from '../test/support/arranged-lists.ts'
-import {exampleProvince, seeded} from '../test/support/example.ts'
+import {createSeededTestDeps, exampleProvince} from '../test/support/example.ts'
 import {signedInClient} from '../test/support/people.ts'
 import {copiedRowIdSql, copyOfficials, copyRows} from './copy-rows.ts'
 import {reportBenchmark} from './ratio.ts'
@@ -37,7 +37,7 @@ async function compare(client: Client, plainPath: string, href: string) {
   return {href, first, plain, arranged, ratio: arranged / plain}
 }
 
-const deps = await seeded(t, exampleProvince)
+const deps = await createSeededTestDeps(t, exampleProvince)
 await copyOfficials(deps, officials)
 await copyRows(deps, 'position', officials, {id: copiedRowIdSql('P'), number: sql`10000 + nth`}, sql`1 = 1`)
 await sql`update official set position_id = concat('P', substr(id, 2)) where id like 'C%'`.execute(deps.db)

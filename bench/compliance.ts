@@ -19,7 +19,7 @@ import {currentRuleCatalogue, listRulesOfSubject} from '#modules/compliance/cata
 import {draftRuleChange, scheduleImpactJob} from '#modules/compliance/change/change.actions.ts'
 import {calculateDraftImpact} from '#modules/compliance/change/impact.actions.ts'
 import {beginCheck} from '#modules/compliance/check.ts'
-import {makeForecast} from '#modules/compliance/forecast/make-forecast.ts'
+import {ensureBreachForecastStored} from '#modules/compliance/forecast/make-forecast.ts'
 import {officialRuleSubject} from '#modules/personnel/facts.ts'
 import {buildNewOfficialRow} from '#modules/personnel/official/official-row.ts'
 import {retirementDay} from '#modules/personnel/retirement/retirement.ts'
@@ -264,7 +264,7 @@ try {
   })
   const forecast = async () => {
     await db.updateTable('checkState').set({forecastOn: null}).execute()
-    await makeForecast(deps)
+    await ensureBreachForecastStored(deps)
   }
   const pairs = [
     ['a forecast of 90 days / a full check that finds nothing new', forecast, check, 2],

@@ -6,8 +6,8 @@ import {scheduleJob, startJobs} from '#services/jobs'
 import {mail} from '#services/mail'
 import {digestJob} from '#services/notifications/planning.ts'
 import {depsWithDatabase, serve} from '../test/support/app.ts'
-import {exampleProvince, seeded} from '../test/support/example.ts'
-import {person, signedInClient} from '../test/support/people.ts'
+import {createSeededTestDeps, exampleProvince} from '../test/support/example.ts'
+import {createTestPerson, signedInClient} from '../test/support/people.ts'
 import {testEmailAddress} from '../test/support/services/notices.ts'
 import {setConfirmedEmail} from '../test/support/services/smtp.ts'
 import {taskSourceForAllUsers} from '../test/support/tasks.ts'
@@ -19,7 +19,7 @@ const teardowns: (() => unknown)[] = []
 const t = {teardown: (close: () => unknown) => teardowns.push(close)} as unknown as Parameters<typeof serve>[0]
 
 const task = {label: {key: 'appraisal.tile.self'}, about: {key: 'home.title'}, href: '/', dueOn: '2027-02-01'}
-const {db, keys, modules} = await seeded(t, exampleProvince)
+const {db, keys, modules} = await createSeededTestDeps(t, exampleProvince)
 const deps = depsWithDatabase(db, {
   keys,
   modules: [...modules, {name: 'everybody', tasks: taskSourceForAllUsers(async () => [task])}],
@@ -31,7 +31,7 @@ const officialsWithAccount = new Set(
 for (let at = 0; at < people; at++) {
   const {id = null, unitId = null} = officials[at % officials.length] ?? {}
   // one in ten has a role in an agency
-  await person(deps, {
+  await createTestPerson(deps, {
     officialId: officialsWithAccount.has(id) ? null : id,
     unitId,
     roles: at % 10 === 0 ? ['unit-head'] : [],

@@ -12,7 +12,7 @@ import {type DocketListName, parseDocketListQuery} from '#modules/integrity/dock
 import {syncDocketAccess} from '#modules/integrity/docket/watch/watch.ts'
 import {findAccountActor} from '#services/accounts'
 import {addDays} from '#thai'
-import {type Colleague, docketOffice} from '../test/support/integrity/dockets.ts'
+import {docketOffice, type TestOfficialClient} from '../test/support/integrity/dockets.ts'
 import {countQueries} from '../test/support/queries.ts'
 import {updateStatistics} from './copy-rows.ts'
 import {median, reportBenchmark} from './ratio.ts'
@@ -51,7 +51,7 @@ const dockets = Array.from({length: count}, (_, nth) => {
 })
 const rowsForEveryNth = <Row>(every: number, row: (nth: number) => Row) =>
   dockets.flatMap(({id}, nth) => (nth % every === 0 ? {...recorded, ...row(nth), id: newId(), docketId: id} : []))
-const personColumns = ({accountId, officialId, name}: Colleague) => ({accountId, officialId, name})
+const personColumns = ({accountId, officialId, name}: TestOfficialClient) => ({accountId, officialId, name})
 const accused = (nth: number) => ({officialId: newId(), name: `นายสมชาย${nth % 4000} ใจดี`})
 await deps.db.transaction().execute(async (db) => {
   await insertMany(db, 'docket', dockets as never)

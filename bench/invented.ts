@@ -22,7 +22,7 @@ export const surnamePrefixes = [
   'เชื้อ',
 ]
 
-export const surnameMiddles = [
+export const surnameMiddleSyllables = [
   '',
   'มา',
   'ดี',

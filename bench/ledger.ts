@@ -16,7 +16,7 @@ import {parseSheets} from '#lib/sheets/parse'
 import {bangkokDay} from '#thai'
 import {depsWithDatabase} from '../test/support/app.ts'
 import {createEngagementInState} from '../test/support/audit/working-papers.ts'
-import {person} from '../test/support/people.ts'
+import {createTestPerson} from '../test/support/people.ts'
 import {insertExampleUnits} from '../test/support/personnel/province.ts'
 import {startTestDatabaseServer} from '../test/support/servers/mariadb.ts'
 import {paymentsWorkbook} from './payments-workbook.ts'
@@ -51,7 +51,7 @@ async function office() {
   await migrate(db)
   const deps = depsWithDatabase(db, {today: bangkokDay(new Date().toISOString())})
   const {id} = await insertExampleUnits(deps)
-  const {cookie} = await person(deps, {roles: ['chief-auditor'], unitId: id('จังหวัดมุกดาหาร')})
+  const {cookie} = await createTestPerson(deps, {roles: ['chief-auditor'], unitId: id('จังหวัดมุกดาหาร')})
   const engagement = await createEngagementInState(
     deps,
     id('หน่วยงานตรวจสอบภายใน'),

@@ -4,7 +4,7 @@ import {transact} from '#core'
 import {queueMail, sendDueMail} from '#services/mail'
 import {mailIntervalMs} from '#services/mail/send-loop.ts'
 import {serve, testDeps} from '../test/support/app.ts'
-import {person} from '../test/support/people.ts'
+import {createTestPerson} from '../test/support/people.ts'
 import {startBenchMailServer} from './mail-server.ts'
 import {median, reportBenchmark} from './ratio.ts'
 
@@ -14,7 +14,7 @@ const t = {teardown: (close: () => unknown) => teardowns.push(close)} as unknown
 
 const deps = await testDeps(t)
 deps.config.mail = await startBenchMailServer(t)
-const {caller, cookie} = await person(deps)
+const {caller, cookie} = await createTestPerson(deps)
 const client = (await serve(t, deps)).as(cookie)
 const medianPageMsDuring = async (act: Promise<unknown>) => {
   const taken: number[] = []

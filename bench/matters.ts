@@ -10,26 +10,28 @@ import {
 } from '#modules/damrongtham/desk/desk.store.ts'
 import {buildMatterListQuery, buildMatterQueryValues, listMattersOnPage} from '#modules/damrongtham/list/list.store.ts'
 import {type MatterListQuery, matterListPath} from '#modules/damrongtham/list/list.ts'
-import {loadCentreLists} from '#modules/damrongtham/lists.ts'
+import {loadCentreOptionLists} from '#modules/damrongtham/lists.ts'
 import {buildMatterSearchText} from '#modules/damrongtham/matter/matter.actions.ts'
 import {openMatterStates} from '#modules/damrongtham/matter/matter.ts'
 import {buildPetitionerIndexes} from '#modules/damrongtham/matter/petitioner.ts'
 import {buildMatterCountQuery, countMatters} from '#modules/damrongtham/report/report.store.ts'
 import {buildMatterCounts, centreReportPath, parseReportPeriod} from '#modules/damrongtham/report/report.ts'
 import {addDays, endOfTime, fiscalYearOf} from '#thai'
-import {centreOffice} from '../test/support/damrongtham/centre.ts'
-import {person} from '../test/support/people.ts'
+import {setUpDamrongthamCentre} from '../test/support/damrongtham/centre.ts'
+import {createTestPerson} from '../test/support/people.ts'
 import {countQueries} from '../test/support/queries.ts'
 import {updateStatistics} from './copy-rows.ts'
 import {measureMedianTimes, reportBenchmark} from './ratio.ts'
 
 const count = 100_000
 const teardowns: (() => unknown)[] = []
-const t = {teardown: (close: () => unknown) => teardowns.push(close)} as unknown as Parameters<typeof centreOffice>[0]
-const {deps, province, nobody} = await centreOffice(t)
+const t = {teardown: (close: () => unknown) => teardowns.push(close)} as unknown as Parameters<
+  typeof setUpDamrongthamCentre
+>[0]
+const {deps, province, nobody} = await setUpDamrongthamCentre(t)
 const {db, clock, keys} = deps
 const today = clock.today()
-const {places, topics, channels} = await loadCentreLists(db, today)
+const {places, topics, channels} = await loadCentreOptionLists(db, today)
 const titles = ['ถนนเข้าหมู่บ้านขาด', 'หนี้นอกระบบ', 'แนวเขตที่ดินทับซ้อน', 'กลิ่นจากฟาร์มหมู', 'ไฟฟ้าตกทุกเย็น']
 const pick = <T>(list: readonly T[], nth: number) => list[nth % list.length] as T
 
@@ -75,7 +77,7 @@ await db.transaction().execute(async (db) => {
 })
 await updateStatistics(deps.db, 'matter', 'matter_standing', 'petitioner')
 
-const {caller, cookie} = await person(deps, {roles: ['centre-officer'], unitId: province})
+const {caller, cookie} = await createTestPerson(deps, {roles: ['centre-officer'], unitId: province})
 const officer = nobody.as(cookie)
 const {ability} = caller
 const queries = countQueries(deps)

@@ -1,13 +1,13 @@
 // Makes any number of invented officials. They come from a fixed seed, so they are the same every time.
 import {readFileSync} from 'node:fs'
 import {type ExportCellValue, writeWorkbook} from '#lib/sheets'
-import {isGroup, levelsByPositionType} from '#modules/personnel'
+import {isSubunitWithinOffice, levelsByPositionType} from '#modules/personnel'
 import {type PositionLevel, type PositionType, salaryCeiling} from '#modules/personnel/position/position-level.ts'
 import {parseUnitsCsv} from '#modules/personnel/unit/unit-table.ts'
 import {personnelWorkbookColumns} from '#modules/personnel/workbook/columns.ts'
 import type {ImportUnit} from '#modules/personnel/workbook/unit-lookup.ts'
 import {addDays, addYears, type Day, formatDay} from '#thai'
-import {surnameMiddles, surnamePrefixes, surnameSuffixes} from './invented.ts'
+import {surnameMiddleSyllables, surnamePrefixes, surnameSuffixes} from './invented.ts'
 
 /** The day on which the generated officials are in service. */
 export const generatedOfficialsReferenceDate: Day = '2027-01-15'
@@ -111,7 +111,7 @@ function official(
 ): ExportCellValue[] {
   const isMan = random.below(2) === 0
   const unit = units[1 + (at % (units.length - 1))]!
-  const office = isGroup(unit) ? byId.get(unit.parentId ?? '') : unit
+  const office = isSubunitWithinOffice(unit) ? byId.get(unit.parentId ?? '') : unit
   const birth = addDays(addYears(generatedOfficialsReferenceDate, -59), random.below(34 * 365))
   const entered = addDays(addYears(birth, 22), random.below(2 * 365))
   const since = addDays(entered, random.below(300))
@@ -121,7 +121,7 @@ function official(
     nationalId(at, random),
     isMan ? 'นาย' : random.of(['นาง', 'นางสาว', 'น.ส.']),
     random.of(isMan ? men : women),
-    random.of(surnamePrefixes) + random.of(surnameMiddles) + random.of(surnameSuffixes),
+    random.of(surnamePrefixes) + random.of(surnameMiddleSyllables) + random.of(surnameSuffixes),
     day(birth),
     day(entered),
     post.personnelType,

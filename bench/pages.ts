@@ -7,7 +7,7 @@ import {duplicatesPath} from '#modules/personnel/duplicate/former-file.ts'
 import {rosterPath} from '#modules/personnel/roster/roster.ts'
 import {type Client, depsWithDatabase, serve} from '../test/support/app.ts'
 import {emptyDatabaseUrl} from '../test/support/database.ts'
-import {exampleEncryptionKeys, exampleProvince, seeded} from '../test/support/example.ts'
+import {createSeededTestDeps, exampleEncryptionKeys, exampleProvince} from '../test/support/example.ts'
 import {loadPrebuiltExampleDatabase} from '../test/support/example-image.ts'
 import {signedInClient} from '../test/support/people.ts'
 import {copyFileIntoServer} from '../test/support/servers/copy-into-server.ts'
@@ -38,7 +38,7 @@ const linksOn = (html: string, kind = ''): string[] =>
  * database.
  */
 async function province() {
-  if (!process.env.TEST_DATABASE_SERVER) return seeded(t, exampleProvince)
+  if (!process.env.TEST_DATABASE_SERVER) return createSeededTestDeps(t, exampleProvince)
   const url = await emptyDatabaseUrl()
   const db = openDatabase(url)
   teardowns.push(() => db.destroy())

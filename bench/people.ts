@@ -6,7 +6,7 @@ import {mkdtempDisposableSync} from 'node:fs'
 import {tmpdir} from 'node:os'
 import {join} from 'node:path'
 import {parseArgs} from 'node:util'
-import type {Click} from './people/person.ts'
+import type {TimedPageRequest} from './people/person.ts'
 import {type LoadTestResult, loadOrPlanClickSequences, type Phase, runLoadTest} from './people/run.ts'
 import {prepareCommitForLoadTest, prepareWorkingTreeForLoadTest} from './people/version.ts'
 import {median} from './ratio.ts'
@@ -26,15 +26,15 @@ const counts = positionals.length > 0 ? positionals.map(Number) : [options.maria
 const rounds = Number(options.runs ?? (options.against ? 3 : 1))
 
 const printLine = (line: string) => process.stdout.write(`${line}\n`)
-const total = (clicks: Click[]) => clicks.reduce((sum, {ms}) => sum + ms, 0)
-const percentile = (clicks: Click[], share: number): number =>
+const total = (clicks: TimedPageRequest[]) => clicks.reduce((sum, {ms}) => sum + ms, 0)
+const percentile = (clicks: TimedPageRequest[], share: number): number =>
   clicks.map(({ms}) => ms).sort((a, b) => a - b)[Math.floor(clicks.length * share)] ?? Number.NaN
 const clicksOf = ({first, steady}: LoadTestResult) => [...first.clicks, ...steady.clicks]
 /**
  * Returns the failed clicks. A 404 is not a failure, because a few planned URLs refer to events and jobs that existed
  * only during the planning run.
  */
-const errorsIn = (clicks: Click[]) => clicks.filter(({status}) => status !== 200 && status !== 404)
+const errorsIn = (clicks: TimedPageRequest[]) => clicks.filter(({status}) => status !== 200 && status !== 404)
 
 const figuresOfPhase = (name: string, {clicks, processorMs}: Phase) => ({
   [`${name}: clicks`]: clicks.length,
@@ -62,7 +62,7 @@ function printRow(name: string, values: number[], note = ''): void {
   )
 }
 
-function printPages(title: string, byVersion: Click[][]): void {
+function printPages(title: string, byVersion: TimedPageRequest[][]): void {
   const byPage = byVersion.map((clicks) => Map.groupBy(clicks, ({page}) => page))
   const costliest = [...(byPage.at(-1) ?? [])].sort(([, one], [, other]) => total(other) - total(one))
   printLine(`\n${title}`)

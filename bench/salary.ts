@@ -7,7 +7,7 @@ import {newId} from '#lib'
 import {insertOfficials} from '#modules/personnel/official/official-batch.store.ts'
 import {buildNewOfficialRow} from '#modules/personnel/official/official-row.ts'
 import {calculateIncrease} from '#modules/salary/increase.ts'
-import {loadLineFigures} from '#modules/salary/line/line.store.ts'
+import {loadSalaryLineFigures} from '#modules/salary/line/line.store.ts'
 import {consoleCaller} from '../test/support/console.ts'
 import {fakeNationalId} from '../test/support/personnel/personnel-file.ts'
 import {energyOfficeName, ratesWithinBudget, setUpSalaryRoundOffice} from '../test/support/salary/salary.ts'
@@ -61,7 +61,7 @@ async function measure(count: number) {
     tried.push(await timeOf(async () => equal((await hr.get(`${pool}?${query}`)).status, 200)))
     plain.push(
       await timeOf(async () =>
-        (await loadLineFigures(deps.db, 'poolId', pool.split('/').at(-1) ?? '')).reduce(
+        (await loadSalaryLineFigures(deps.db, 'poolId', pool.split('/').at(-1) ?? '')).reduce(
           (sum, line) => sum + calculateIncrease(line as never, 300, 1000).raised,
           0,
         ),

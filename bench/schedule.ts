@@ -2,7 +2,7 @@
 // the agencies.
 import {equal} from 'node:assert/strict'
 import type {ExecutionContext} from 'ava'
-import {postAccepted, readPageJson} from '../test/support/audit/audit-plans.ts'
+import {postAndAssertAccepted, readPageJson} from '../test/support/audit/audit-plans.ts'
 import {
   acceptScheduleInput,
   auditorRelativeInput,
@@ -24,13 +24,13 @@ const plans = {
 for (const [plan, more] of Object.entries(plans)) {
   const {chief, auditors, agencies} = await setUpUnscheduledAuditPlan(t, {items: 60, auditors: 12}, () => more)
   for (const [at, id] of auditors.entries())
-    await postAccepted(t, chief, `/audit/auditors/${id}/kin`, auditorRelativeInput(agencies[at] ?? ''))
+    await postAndAssertAccepted(t, chief, `/audit/auditors/${id}/kin`, auditorRelativeInput(agencies[at] ?? ''))
   const start = performance.now()
   equal((await chief.client.get(scheduleProposal2571Path)).status, 200)
   const seconds = (performance.now() - start) / 1000
   const page = await readPageJson(chief, scheduleProposal2571Path)
   const before = performance.now()
-  await postAccepted(t, chief, scheduleProposal2571Path, acceptScheduleInput(page))
+  await postAndAssertAccepted(t, chief, scheduleProposal2571Path, acceptScheduleInput(page))
   const detail = `${page.unfit.length} do not fit; accepted in ${Math.round(performance.now() - before)} ms`
   reportBenchmark({name: `seconds for a proposal, ${plan}`, ratio: seconds, limit: 2, atLeast: false, detail})
 }

@@ -3,7 +3,7 @@ import {sql} from 'kysely'
 import type {Deps} from '#core'
 import {demoPeople} from '#example/people.ts'
 import {type Client, serve} from '../test/support/app.ts'
-import {exampleProvince, seeded} from '../test/support/example.ts'
+import {createSeededTestDeps, exampleProvince} from '../test/support/example.ts'
 import {signedInClient} from '../test/support/people.ts'
 import {copiedRowIdSql, copyOfficials, copyRows} from './copy-rows.ts'
 import {median, reportBenchmark} from './ratio.ts'
@@ -20,7 +20,7 @@ const t = {teardown: (close: () => unknown) => teardowns.push(close)} as unknown
 const longAgo = sql`concat(1997 + nth % 30, '-', substr(101 + nth % 11, 2), '-', substr(101 + nth % 23, 2))`
 
 async function office(officials: number): Promise<Deps> {
-  const deps = await seeded(t, exampleProvince)
+  const deps = await createSeededTestDeps(t, exampleProvince)
   await copyOfficials(deps, officials)
   await copyRows(deps, 'finding', findings, {id: copiedRowIdSql('F'), closed_on: longAgo}, sql`state = 'closed'`)
   return deps

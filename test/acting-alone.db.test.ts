@@ -3,7 +3,7 @@
 // different order.
 import test from 'ava'
 import {createSeededRandom} from './fuzz/mutate.ts'
-import type {InsiderGainKind} from './support/alone/gains.ts'
+import type {InsiderAdvantageKind} from './support/alone/gains.ts'
 import {
   confirmOwnActions,
   finalAbuseAttempts,
@@ -12,8 +12,8 @@ import {
   recordRemovingAbuseAttempts,
   submitRandomForm,
 } from './support/alone/moves.ts'
-import {createInsiderOffice, type InsiderAccount, insiderAccounts} from './support/alone/office.ts'
-import {createUnalertedGainDetector} from './support/alone/oracle.ts'
+import {createInsiderAbuseTestOffice, type InsiderAccount, insiderAccounts} from './support/alone/office.ts'
+import {createSilentInsiderAbuseDetector} from './support/alone/oracle.ts'
 import {Insider} from './support/alone/player.ts'
 import {onceOf} from './support/database.ts'
 
@@ -24,7 +24,7 @@ const seed = Number(process.env.SEED ?? usualSeed)
  * For each account, the privilege escalations that must occur during the test, and the forms that it must submit
  * successfully. Without this check, the test would pass even if all its submissions failed.
  */
-const expected: Record<InsiderAccount, {gains: InsiderGainKind[]; forms: RegExp[]}> = {
+const expected: Record<InsiderAccount, {gains: InsiderAdvantageKind[]; forms: RegExp[]}> = {
   admin: {gains: ['role', 'file', 'overseer', 'setting', 'breach'], forms: [/grants$/, /links$/, /report.open/]},
   hr: {
     gains: ['office', 'overseer', 'reader', 'breach', 'case'],
@@ -42,8 +42,8 @@ for (const who of insiderAccounts)
     async (t) => {
       t.log(`seed ${seed}`)
       const random = createSeededRandom(seed)
-      const player = new Insider(await createInsiderOffice(t), who, random)
-      const oracle = await createUnalertedGainDetector(player)
+      const player = new Insider(await createInsiderAbuseTestOffice(t), who, random)
+      const oracle = await createSilentInsiderAbuseDetector(player)
       const faults: string[] = []
       const rounds = [
         Object.entries(initialAbuseAttempts),

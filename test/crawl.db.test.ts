@@ -5,7 +5,7 @@ import {demoPeople} from '#example/people.ts'
 import {accessByRoute, isAccountAllowed, type TestAccountName} from './support/addresses.ts'
 import {type Client, serve} from './support/app.ts'
 import {onceOf} from './support/database.ts'
-import {exampleProvince, seeded} from './support/example.ts'
+import {createSeededTestDeps, exampleProvince} from './support/example.ts'
 import {downloadPdfPages} from './support/formats/pdf.ts'
 import {readWordXml} from './support/formats/word.ts'
 import {signedInClient} from './support/people.ts'
@@ -138,7 +138,7 @@ const squeezed = (text: string) => text.replaceAll(/\s+/g, '')
 type Visit = {account: TestAccountName; path: string; statuses: number[]; found: Secret[]}
 
 async function crawl(t: ExecutionContext) {
-  const deps = await seeded(t, exampleProvince)
+  const deps = await createSeededTestDeps(t, exampleProvince)
   disablePermissionReplay(deps)
   const nobody = await serve(t, deps)
   const secrets = await secretsIn(deps, await signedInClient(deps, nobody, 'member'))

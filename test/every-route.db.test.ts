@@ -9,7 +9,7 @@ import {buildPublicRouter, listPortals, loadModuleRoutes, loadPortalRoutes, type
 import {accessByRoute, isAccountAllowed, type TestAccountName} from './support/addresses.ts'
 import {type Client, serve, type TestResponse} from './support/app.ts'
 import {onceOf} from './support/database.ts'
-import {seeded} from './support/example.ts'
+import {createSeededTestDeps} from './support/example.ts'
 import {quick} from './support/marks.ts'
 import {disablePermissionReplay} from './support/replay.ts'
 
@@ -29,7 +29,7 @@ let house: House
  */
 test.before(async () => {
   const t = {teardown: (close: () => unknown) => closing.push(close)} as unknown as ExecutionContext
-  const deps = await seeded(t, seedProvince)
+  const deps = await createSeededTestDeps(t, seedProvince)
   disablePermissionReplay(deps)
   const nobody = await serve(t, deps)
   const readers: Reader[] = []

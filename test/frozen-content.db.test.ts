@@ -7,11 +7,11 @@ import {readSignedProgramme} from '#modules/audit/fieldwork/programme/programme.
 import {readAnnualFigures} from '#modules/audit/follow-up/annual-report/annual-report.ts'
 import {readEditionContent} from '#modules/audit/follow-up/finding/edition/edition.ts'
 import {readMinutesDocument} from '#modules/committee/minutes/minutes-document.ts'
-import {readFrozenTally, readStatementFigures} from '#modules/compliance/statement/statement.ts'
+import {parseStatementTallySnapshot, readStatementFigures} from '#modules/compliance/statement/statement.ts'
 import {readStatementText} from '#modules/compliance/statement/statement-text.ts'
 import {readFrozenRisks} from '#modules/control/plan/plan.ts'
-import {readMergedContent} from '#modules/control/report/report.ts'
-import {readOpeningBalanceMismatch, readSentCounts} from '#modules/damrongtham/report/sent-report.ts'
+import {parseMergedReportJson} from '#modules/control/report/report.ts'
+import {parseSentReportCounts, readOpeningBalanceMismatch} from '#modules/damrongtham/report/sent-report.ts'
 import {parseEthicsPlanSnapshot} from '#modules/duties/ethics/plan.ts'
 import {parseDisclosureSnapshot} from '#modules/duties/openness/disclosure.ts'
 import {parsePmqaScoringSnapshot} from '#modules/duties/pmqa/evaluation.ts'
@@ -23,12 +23,12 @@ import {readCertificatePayload} from '#modules/personnel/certificate/certificate
 import {readSignedLeaveForm} from '#modules/personnel/leave/as-signed.ts'
 import {parseValuesBeforeOrder} from '#modules/personnel/order/values-before.ts'
 import {readSamplePopulation} from '#modules/quality/sample/engagement-sample.ts'
-import {parseSignedDocumentDifferences, readFrozenNames} from '#services/approvals/decision.ts'
+import {parseRequestNamesSnapshot, parseSignedDocumentDifferences} from '#services/approvals/decision.ts'
 import {readSignedSnapshot} from '#services/approvals/signed-snapshot.ts'
 import {readDocumentBody} from '#services/documents/body.ts'
-import {readArchivedModel, readSignatureLines} from '#services/documents/frozen-content.ts'
+import {parseArchivedDocumentViewModel, readSignatureLines} from '#services/documents/frozen-content.ts'
 import {readNamedRecords} from '#services/documents/template.ts'
-import {exampleProvince, seeded} from './support/example.ts'
+import {createSeededTestDeps, exampleProvince} from './support/example.ts'
 import {openReleasedDatabase} from './support/released.ts'
 import {releasedFormats} from './support/released-formats.ts'
 
@@ -42,13 +42,13 @@ const readers: Record<string, (json: string, row: Row) => unknown> = {
   'agreementReport.progress': parseSubmittedReportResults,
   'annualAuditReport.document': readDocumentBody,
   'annualAuditReport.figures': readAnnualFigures,
-  'centreReport.counts': readSentCounts,
+  'centreReport.counts': parseSentReportCounts,
   'centreReport.openingDifference': readOpeningBalanceMismatch,
   'certificate.said': readCertificatePayload,
   'complianceStatement.document': readStatementText,
   'complianceStatement.figures': readStatementFigures,
   'controlAssessment.signature': readSignatureLines,
-  'controlReport.content': readMergedContent,
+  'controlReport.content': parseMergedReportJson,
   'controlReport.signature': readSignatureLines,
   'controlReview.signature': readSignatureLines,
   'decision.content': readDocumentBody,
@@ -62,7 +62,7 @@ const readers: Record<string, (json: string, row: Row) => unknown> = {
   'engagementSample.population': readSamplePopulation,
   'findingEdition.content': readEditionContent,
   'giftPolicy.signature': readSignatureLines,
-  'issuedPaper.model': readArchivedModel,
+  'issuedPaper.model': parseArchivedDocumentViewModel,
   'issuedPaper.named': readNamedRecords,
   'link.signature': readSignatureLines,
   'minutes.document': readMinutesDocument,
@@ -73,11 +73,11 @@ const readers: Record<string, (json: string, row: Row) => unknown> = {
   'riskPlan.content': readFrozenRisks,
   'riskPlan.figures': readFrozenRisks,
   'riskPlan.signature': readSignatureLines,
-  'statementSecretResult.tally': readFrozenTally,
+  'statementSecretResult.tally': parseStatementTallySnapshot,
   'signOff.content': (json, {subject}) =>
     subject === 'programme' ? readSignedProgramme(json) : readSignedContent(json),
   'decision.names': (json) => {
-    const {signedSnapshot, plan} = readFrozenNames(json)
+    const {signedSnapshot, plan} = parseRequestNamesSnapshot(json)
     if (signedSnapshot) readSignedSnapshot(signedSnapshot)
     if (plan) parseEthicsPlanSnapshot(plan)
   },
@@ -114,6 +114,6 @@ for (const format of releasedFormats)
 
 test.serial('all stored document snapshots in the example province match their schemas', async (t) => {
   t.timeout(300_000)
-  const {db} = await seeded(t, exampleProvince)
+  const {db} = await createSeededTestDeps(t, exampleProvince)
   await assertContentMatches(t, db)
 })

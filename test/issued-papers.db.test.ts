@@ -2,8 +2,8 @@ import test, {type ExecutionContext} from 'ava'
 import fc from 'fast-check'
 import type {Deps} from '#core'
 import {type Client, serve} from './support/app.ts'
-import {propertyRunCount} from './support/database.ts'
-import {exampleProvince, seeded} from './support/example.ts'
+import {getPropertyTestRunCount} from './support/database.ts'
+import {createSeededTestDeps, exampleProvince} from './support/example.ts'
 import {signedInClient} from './support/people.ts'
 
 /**
@@ -130,7 +130,7 @@ async function papersOf(t: ExecutionContext, deps: Deps): Promise<{kind: string;
 
 test('an issued document does not change when the people, units or records that it mentions change', async (t) => {
   t.timeout(120_000)
-  const deps = await seeded(t, exampleProvince)
+  const deps = await createSeededTestDeps(t, exampleProvince)
   const papers = await papersOf(t, deps)
   const read = async () =>
     Object.fromEntries(
@@ -148,5 +148,5 @@ test('an issued document does not change when the people, units or records that 
     for (const [name, word] of told) await changes[name as keyof typeof changes](deps, word)
     t.deepEqual(await read(), before)
   })
-  await fc.assert(holds, {numRuns: propertyRunCount(10), seed: 24})
+  await fc.assert(holds, {numRuns: getPropertyTestRunCount(10), seed: 24})
 })

@@ -1,7 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import {serve} from './support/app.ts'
 import {writeFixture} from './support/audit/findings.ts'
-import {exampleProvince, seeded} from './support/example.ts'
+import {createSeededTestDeps, exampleProvince} from './support/example.ts'
 import {htmlProblems} from './support/html.ts'
 import {signedInClient} from './support/people.ts'
 
@@ -10,7 +10,7 @@ const hrefs = (rows: Row[]) => rows.map(({href}) => href)
 const linksOf = (card: {rows: Row[]; more: Row[]} | null) => hrefs(card ? [...card.rows, ...card.more] : [])
 
 async function provinceOn(t: ExecutionContext, today: string) {
-  const deps = await seeded(t, exampleProvince, {today})
+  const deps = await createSeededTestDeps(t, exampleProvince, {today})
   const nobody = await serve(t, deps)
   const as = (name: string) => signedInClient(deps, nobody, name)
   return {deps, as, read: async (name: string, path: string) => (await (await as(name)).getJson(path)).json()}

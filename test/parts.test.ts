@@ -3,9 +3,9 @@
 import {readdirSync} from 'node:fs'
 import test from 'ava'
 import {readText} from '#lib'
-import type {TestMark} from './support/marks.ts'
+import type {TestCategoryTag} from './support/marks.ts'
 import {
-  findMariadbPart,
+  chooseMariadbTestSuitePart,
   findSuitePart,
   listSuitePartsInFile,
   type TestSuitePart,
@@ -16,7 +16,7 @@ import {allTestFiles} from './support/test-files.ts'
 const files = allTestFiles()
 
 test('a test’s file name and marks determine which part of the suite runs it', (t) => {
-  const cases: [file: string, marks: TestMark[], part: TestSuitePart, onMariadb?: TestSuitePart][] = [
+  const cases: [file: string, marks: TestCategoryTag[], part: TestSuitePart, onMariadb?: TestSuitePart][] = [
     ['test/lib/a.test.ts', [], 'quick'],
     ['test/lib/a.test.ts', ['slow'], 'embedded'],
     ['test/app/a.http.test.ts', [], 'embedded', 'mariadb-rest'],
@@ -35,8 +35,8 @@ test('a test’s file name and marks determine which part of the suite runs it',
     t.is(findSuitePart(file, new Set(marks)), part, file)
     t.true(listSuitePartsInFile(file, source).includes(part), file)
     if (!onMariadb) continue
-    t.is(findMariadbPart(file, new Set(marks)), onMariadb, file)
-    t.true(listSuitePartsInFile(file, source, findMariadbPart).includes(onMariadb), file)
+    t.is(chooseMariadbTestSuitePart(file, new Set(marks)), onMariadb, file)
+    t.true(listSuitePartsInFile(file, source, chooseMariadbTestSuitePart).includes(onMariadb), file)
   }
 })
 

@@ -7,12 +7,17 @@ import {makeBackup} from '#services/backup/backup.ts'
 import {sealTrail, verifyTrail} from '#services/seals'
 import {fetchPageText} from './support/answers.ts'
 import {depsWithDatabase, serve} from './support/app.ts'
-import {instructionDecisionInput, postAccepted, readPageJson} from './support/audit/audit-plans.ts'
+import {instructionDecisionInput, postAndAssertAccepted, readPageJson} from './support/audit/audit-plans.ts'
 import {emptyDatabaseUrl, onBoth, onceOf} from './support/database.ts'
 import {exampleEncryptionKeys} from './support/example.ts'
 import {tempFolder} from './support/folder.ts'
 import {signedInClient} from './support/people.ts'
-import {longJobs, openReleasedDatabase, unpackReleasedDatabaseFile, upgradeTestDatabase} from './support/released.ts'
+import {
+  openReleasedDatabase,
+  slowProvinceWideJobNames,
+  unpackReleasedDatabaseFile,
+  upgradeTestDatabase,
+} from './support/released.ts'
 import {type ReleasedFormat, releasedFormats} from './support/released-formats.ts'
 import {isMysqlTestRun} from './support/servers/mariadb.ts'
 
@@ -51,7 +56,7 @@ async function opensWhole(t: ExecutionContext, format: ReleasedFormat): Promise<
   const before = await counted(old)
   t.true((before.official ?? 0) > 300)
   const db = viaBackup ? await restoredCopy(t, old) : old
-  const deps = await upgradeTestDatabase(db, longJobs)
+  const deps = await upgradeTestDatabase(db, slowProvinceWideJobNames)
   await assertSchemaComplete(db)
   const after = await counted(db)
   // A migration moved auditors' leave into `officialLeave`, so those rows are counted there.
@@ -121,13 +126,13 @@ onceOf(test)(
     const deps = depsWithDatabase(db, {keys: exampleEncryptionKeys})
     const nobody = await serve(t, deps)
     const as = async (account: string) =>
-      ({client: await signedInClient(deps, nobody, account)}) as Parameters<typeof postAccepted>[1]
+      ({client: await signedInClient(deps, nobody, account)}) as Parameters<typeof postAndAssertAccepted>[1]
     const chief = await as('chief-auditor')
     const governor = await as('governor')
     const open = db.selectFrom('decision').select('id').where('subject', '=', 'Engagement').where('state', '=', 'open')
     const paper = `/decisions/${(await open.executeTakeFirstOrThrow()).id}`
     t.regex(await fetchPageText(governor, paper), /คำชี้แจงที่ไม่อยู่ในรายงาน.*แจ้งผู้รับจ้างชำระค่าปรับ/)
-    await postAccepted(t, governor, `${paper}/signature`, instructionDecisionInput)
+    await postAndAssertAccepted(t, governor, `${paper}/signature`, instructionDecisionInput)
 
     const {id} = await db
       .selectFrom('engagement')
@@ -138,9 +143,9 @@ onceOf(test)(
     await db.updateTable('engagement').set(over).where('id', '=', id).execute()
     await db.updateTable('engagementObjective').set({conclusion: 'พอใช้'}).where('engagementId', '=', id).execute()
     const report = `/audit/engagements/${id}/report`
-    await postAccepted(t, chief, `${report}/edit`, {summary: 'สรุป', rating: '', version: '0'})
+    await postAndAssertAccepted(t, chief, `${report}/edit`, {summary: 'สรุป', rating: '', version: '0'})
     t.deepEqual((await readPageJson(chief, report)).blocks, [])
-    const sent = await postAccepted(t, chief, `${report}/proposal`, {route: 'governor', note: ''})
+    const sent = await postAndAssertAccepted(t, chief, `${report}/proposal`, {route: 'governor', note: ''})
     t.regex(await fetchPageText(governor, sent), /ข้อตรวจพบที่ 1: ไม่ได้ชี้แจง.*ข้อตรวจพบที่ 3: เห็นด้วย/)
   },
 )

@@ -4,7 +4,7 @@ import test from 'ava'
 import {modules} from '#app/modules.ts'
 import {translator} from '#core'
 import {type Rule, type RuleCase, type RuleFile, ruleSchema} from '#core/rules'
-import {conditionsFingerprint, evalRule, requireCatalogueRule, runRuleCases} from '#core/rules/engine'
+import {computeRuleConditionsFingerprint, evalRule, requireCatalogueRule, runRuleCases} from '#core/rules/engine'
 import {readCatalogue} from '#core/rules/engine/catalogue.ts'
 import {equivalentRuleFingerprints, supersededConditions} from '#core/rules/engine/released-rules.ts'
 import {loadBuiltInRuleCatalogue} from '#modules/compliance/catalogue.ts'
@@ -15,7 +15,7 @@ import {formatRuleProblem, parseUploadedRule} from '#modules/compliance/change/r
 import type {Upload} from '#web'
 import {changedReleasedRuleOutcomes} from './support/corrected-outcomes.ts'
 import {releasedFormats} from './support/released-formats.ts'
-import {listRuleVocabulary, loadReleasedRules} from './support/released-rules.ts'
+import {listNamesUsableInRules, loadReleasedRules} from './support/released-rules.ts'
 
 const shipped = loadBuiltInRuleCatalogue({modules})
 const subjects = [...shipped.subjects.values()]
@@ -35,7 +35,7 @@ const editions = distinct(
 const firstEdition = (id: string) => editions.find(({file}) => file.id === id)!
 
 const fingerprintsOf = ({subject, versions}: RuleFile) =>
-  versions.map((version) => conditionsFingerprint(subject, version))
+  versions.map((version) => computeRuleConditionsFingerprint(subject, version))
 
 const evaluateFacts = async (rule: string, facts: unknown, asOf = today) =>
   (await evalRule(shipped, {rule, asOf, facts}, ({key, values}) => translate(key, values))).output
@@ -105,7 +105,7 @@ test('facts in an older release’s format are validated, and current facts take
 })
 
 test('every record type, input field, coded value and term that released compliance rules could refer to is still declared', (t) => {
-  const current = new Set(listRuleVocabulary(subjects))
+  const current = new Set(listNamesUsableInRules(subjects))
   t.deepEqual(
     releases.flatMap(({vocabulary}) => vocabulary.filter((entry) => !current.has(entry))),
     [],

@@ -10,8 +10,8 @@ import {Crawler, type FoundForm} from './compare/crawler.ts'
 import {createRouteMatcher} from './compare/routes.ts'
 import {serve} from './support/app.ts'
 import {onceOf} from './support/database.ts'
-import {exampleProvince, seeded} from './support/example.ts'
-import {watchNumericConditions} from './support/figures.ts'
+import {createSeededTestDeps, exampleProvince} from './support/example.ts'
+import {watchNumbersInTemplateConditions} from './support/figures.ts'
 import {signedInClient} from './support/people.ts'
 
 const thai = translator('th')
@@ -46,9 +46,9 @@ const probing = (router: Router): Module => ({
 const keepers = /^(chief-auditor|hr-head|centre-head|secretary|control-secretary|privacy-officer)$/
 
 async function crawlExample(t: ExecutionContext) {
-  const deps = await seeded(t, exampleProvince)
+  const deps = await createSeededTestDeps(t, exampleProvince)
   deps.modules = [...deps.modules, probing(await loadModuleRoutes(deps))]
-  const figures = watchNumericConditions(deps)
+  const figures = watchNumbersInTemplateConditions(deps)
   const nobody = await serve(t, deps)
   const users = [{name: 'signed out', origin: nobody.url, cookie: ''}]
   for (const {account} of demoPeople.toSorted(

@@ -7,7 +7,7 @@ import {loadPrebuiltExampleDatabase} from './support/example-image.ts'
 import {findInstalledProgram} from './support/installed.ts'
 import {formatTestSummary} from './support/outcome.ts'
 import {
-  findMariadbPart,
+  chooseMariadbTestSuitePart,
   findSuitePart,
   isDatabaseTestFile,
   listSuitePartsInFile,
@@ -152,7 +152,7 @@ async function browser(): Promise<unknown> {
 }
 
 async function mariadb(): Promise<void> {
-  const files = filesOf(['mariadb-main', 'mariadb-rest'], findMariadbPart).filter(isDatabaseTestFile)
+  const files = filesOf(['mariadb-main', 'mariadb-rest'], chooseMariadbTestSuitePart).filter(isDatabaseTestFile)
   if (files.length === 0) return
   if (!findInstalledProgram('mariadbd')) return skip('MariaDB', byApt('mariadb-server'))
   const server = await (await import('./support/servers/mariadb.ts')).startTestDatabaseServer()

@@ -2,7 +2,7 @@
 import test from 'ava'
 import {depsWithDatabase, serve, testDeps} from './support/app.ts'
 import {freshDatabaseUrl, onceOf} from './support/database.ts'
-import {person} from './support/people.ts'
+import {createTestPerson} from './support/people.ts'
 import {insertExampleUnits} from './support/personnel/province.ts'
 import {borrowDatabase} from './support/reused-database.ts'
 
@@ -28,14 +28,14 @@ onceOf(test)(
 
 onceOf(test)('the harness fails a test that submits a form with no effective permission check', async (t) => {
   const deps = await testDeps(t)
-  const admin = await person(deps, {roles: ['administrator']})
+  const admin = await createTestPerson(deps, {roles: ['administrator']})
   const client = (await serve(t, deps)).as(admin.cookie)
   const add = (day: string) => client.post('/settings/holidays', {day, name: 'วันหยุดพิเศษ', reason: 'มติคณะรัฐมนตรี'})
   t.is((await add('21/1/2570')).status, 303)
   t.is((await deps.db.selectFrom('account').select('id').execute()).length, 1, 'the strangers have left')
 
   // No other test combines these roles, so the harness has not yet checked this combination in this process.
-  await person(deps, {roles: ['centre-contact', 'front-office', 'privacy-officer']})
+  await createTestPerson(deps, {roles: ['centre-contact', 'front-office', 'privacy-officer']})
   deps.abilityOf = async () => admin.caller.ability
   await t.throwsAsync(add('22/1/2570'), {message: /must refuse.*a colleague.*"event"/})
 })

@@ -3,12 +3,12 @@ import {runComplianceCheck} from '#modules/compliance'
 import {serve} from './support/app.ts'
 import {type FiguresByPage, readAuditFigures} from './support/audit/audit-figures.ts'
 import {readComplianceFigures} from './support/compliance/compliance-figures.ts'
-import {exampleProvince, seeded} from './support/example.ts'
+import {createSeededTestDeps, exampleProvince} from './support/example.ts'
 import {signedInClient} from './support/people.ts'
 
 for (const today of ['2027-01-15', '2027-09-30', '2027-10-05'])
   test(`each audit and compliance figure is the same on every page that shows it, on ${today}`, async (t) => {
-    const deps = await seeded(t, exampleProvince, {today})
+    const deps = await createSeededTestDeps(t, exampleProvince, {today})
     await runComplianceCheck(deps, {full: true})
     const nobody = await serve(t, deps)
     const chief = await signedInClient(deps, nobody, 'chief-auditor')

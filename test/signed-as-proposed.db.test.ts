@@ -7,12 +7,12 @@ import {insertCompliantOfficial} from './modules/compliance/support.ts'
 import {setUpFindingResponses} from './support/answers.ts'
 import type {Client} from './support/app.ts'
 import {resubmitForm} from './support/audit/audit-corrections.ts'
-import {auditOffice} from './support/audit/audit-office.ts'
+import {setUpAuditOffice} from './support/audit/audit-office.ts'
 import {
   acknowledgeDecisionInput,
   extractFormErrors,
   planItemInput,
-  postAccepted,
+  postAndAssertAccepted,
   readPageJson,
   setUpAuditPlanning,
 } from './support/audit/audit-plans.ts'
@@ -26,7 +26,7 @@ import {
   salaryReductionInput,
   setUpDisciplinaryDecisionOffice,
 } from './support/services/disciplinary-decisions.ts'
-import {scan} from './support/services/pen-office.ts'
+import {sampleScanUpload} from './support/services/pen-office.ts'
 
 /**
  * A document that awaits its last signature. `isNew` returns whether the archived or effective version includes the
@@ -56,10 +56,11 @@ const kinds: Record<string, (t: ExecutionContext) => Promise<Waiting>> = {
   async 'an audit plan after a new holiday'(t) {
     const office = await setUpAuditPlanning(t)
     const {deps, auditor, chief, governor} = office
-    await postAccepted(t, auditor, `${office.plan}/items`, planItemInput(office))
+    await postAndAssertAccepted(t, auditor, `${office.plan}/items`, planItemInput(office))
     const [, days] = /คนวันที่มี","value":"(\d+)/.exec((await chief.client.getJson(await office.propose())).text) ?? []
     const hr = await office.staff('hr-head', 'บุคคล')
-    const change = () => postAccepted(t, hr, '/settings/holidays', {day: '10/11/2570', name: 'วันหยุดพิเศษ', reason: 'มติ'})
+    const change = () =>
+      postAndAssertAccepted(t, hr, '/settings/holidays', {day: '10/11/2570', name: 'วันหยุดพิเศษ', reason: 'มติ'})
     return {
       deps,
       office: chief.client,
@@ -85,8 +86,8 @@ const kinds: Record<string, (t: ExecutionContext) => Promise<Waiting>> = {
     const {deps, chief, governor} = office
     const id = await office.issued()
     await office.answers(id)
-    await postAccepted(t, governor, `${await office.sendsUp()}/signature`, acknowledgeDecisionInput)
-    await postAccepted(t, chief, `${await office.amends(id, {dueOn: '30/4/2570'})}/proposal`, up)
+    await postAndAssertAccepted(t, governor, `${await office.sendsUp()}/signature`, acknowledgeDecisionInput)
+    await postAndAssertAccepted(t, chief, `${await office.amends(id, {dueOn: '30/4/2570'})}/proposal`, up)
     const change = () => deps.db.updateTable('finding').set({dueOn: '2027-06-30'}).execute()
     const shows = /30 (มิถุนายน|มิ\.ย\.)/
     const isNew = async () => shows.test((await latest(deps)).content)
@@ -94,25 +95,25 @@ const kinds: Record<string, (t: ExecutionContext) => Promise<Waiting>> = {
   },
   async 'an annual report after a training that was recorded late'(t) {
     const {deps, auditor, chief, governor} = await engagementReadyForReport(t)
-    const report = await postAccepted(t, auditor, '/audit/annual-reports', {year: '2570'})
+    const report = await postAndAssertAccepted(t, auditor, '/audit/annual-reports', {year: '2570'})
     const parts = ['significantRisks', 'fraudRisk', 'complaintSystem', 'financialControl', 'lawsuits']
     await resubmitForm(t, auditor, `${report}/edit`, Object.fromEntries(parts.map((part) => [part, 'ไม่มี'])))
-    await postAccepted(t, chief, `${report}/proposal`, up)
+    await postAndAssertAccepted(t, chief, `${report}/proposal`, up)
     const training = {topic: 'พัสดุ', heldOn: '12/1/2570', hours: '6.5'}
     const change = () =>
-      postAccepted(t, chief, `/audit/auditors/${auditor.caller.actor.officialId}/trainings`, training)
+      postAndAssertAccepted(t, chief, `/audit/auditors/${auditor.caller.actor.officialId}/trainings`, training)
     return {deps, office: chief.client, signer: governor.client, change, shows: /6\.5/}
   },
   async 'a quality report after another remedy'(t) {
-    const {deps, auditor, chief, governor} = await auditOffice(t)
-    const page = await postAccepted(t, auditor, '/audit/quality/assessments', {year: '2570'})
+    const {deps, auditor, chief, governor} = await setUpAuditOffice(t)
+    const page = await postAndAssertAccepted(t, auditor, '/audit/quality/assessments', {year: '2570'})
     await submitAllPracticeScores(t, auditor, page, '4')
     await submitPracticeForm(t, auditor, page, (await readPageJson(auditor, page)).groups[0].items[0].code, {
       gap: 'ขาด',
       remedy: 'เติม',
     })
     await submitAssessmentConclusion(t, chief, page, 'สรุป')
-    await postAccepted(t, chief, `${page}/proposal`, up)
+    await postAndAssertAccepted(t, chief, `${page}/proposal`, up)
     const change = () => deps.db.updateTable('improvementAction').set({remedy: 'จ้างที่ปรึกษา'}).execute()
     return {deps, office: chief.client, signer: governor.client, change, shows: /จ้างที่ปรึกษา/}
   },
@@ -144,7 +145,7 @@ const kinds: Record<string, (t: ExecutionContext) => Promise<Waiting>> = {
     function change() {
       on('2027-01-18')
       const path = '/compliance/rules/interior/agency-reports-in-15-days/parameters/days'
-      return postAccepted(t, {client: head}, path, {value: '10', reason: 'ข้อสั่งการของจังหวัด', version: '0'})
+      return postAndAssertAccepted(t, {client: head}, path, {value: '10', reason: 'ข้อสั่งการของจังหวัด', version: '0'})
     }
     const isNew = async () => (await officer.getJson(`${link.address}/print`)).json().days !== 15
     return {deps, office: officer, signer: chief, change, shows: /15 วัน.*10 วัน/, isNew}
@@ -197,9 +198,9 @@ for (const [name, propose] of Object.entries(kinds)) {
     const waiting = await propose(t)
     const {paper, answer} = await changed(t, waiting)
     t.is((await waiting.signer.post(`${paper}/signature`, answer)).status, 409)
-    const again = await postAccepted(t, {client: waiting.office}, `${paper}/update`)
+    const again = await postAndAssertAccepted(t, {client: waiting.office}, `${paper}/update`)
     await waiting.opinion?.()
-    await postAccepted(t, {client: waiting.signer}, `${again}/signature`, (await request(waiting)).answer)
+    await postAndAssertAccepted(t, {client: waiting.signer}, `${again}/signature`, (await request(waiting)).answer)
     t.true(await hasChange(waiting))
   })
 
@@ -208,7 +209,11 @@ for (const [name, propose] of Object.entries(kinds)) {
     const {deps, office, second = waiting.signer} = waiting
     const {paper, answer} = await changed(t, waiting)
     const signer = (await office.getJson(`${paper}/paper`)).json().form.fields.signer.options[0].value
-    const sent = await office.upload(`${paper}/paper`, {...answer, signer, signedOn: deps.clock.today()}, scan)
+    const sent = await office.upload(
+      `${paper}/paper`,
+      {...answer, signer, signedOn: deps.clock.today()},
+      sampleScanUpload,
+    )
     t.is(sent.status, 303, extractFormErrors(sent.text))
     if (isAwaitingVerification(sent)) await confirmAsSecondPerson(second, sent)
     t.false(await hasChange(waiting))

@@ -6,7 +6,7 @@ import {createApp} from '#app/app.ts'
 import {createDeps} from '#app/deps.ts'
 import {modules} from '#app/modules.ts'
 import {readConfig} from '#core'
-import {useLittleMemory} from '#lib'
+import {enableEarlyGarbageCollection} from '#lib'
 
 const {createServer} = process.getBuiltinModule('node:http')
 
@@ -17,7 +17,7 @@ const deps = createDeps(readConfig({...process.env, LOG_LEVEL: 'info'}, {demo: f
 })
 const server = createServer(createApp(deps).callback())
 server.keepAliveTimeout = 60_000
-useLittleMemory()
+enableEarlyGarbageCollection()
 server.listen(0, '127.0.0.1', () => process.send?.({port: (server.address() as AddressInfo).port}))
 // Exits when the parent process has ended.
 process.on('disconnect', () => process.exit())

@@ -3,12 +3,12 @@ import type {Kysely} from 'kysely'
 import type {Database} from '#core'
 import {insertOfficialRows} from '#modules/personnel/official/official-write.store.ts'
 import {writeBuckets} from '#modules/personnel/official/search/bucket.store.ts'
-import {calculateOfficialBucket} from '#modules/personnel/official/search/bucket.ts'
+import {calculateOfficialSearchBucket} from '#modules/personnel/official/search/bucket.ts'
 import type {OfficialTable, UnitTable} from '#modules/personnel/tables.ts'
 import {sessionCookie} from '#services/accounts'
 import {openSession} from '#services/accounts/session/session.store.ts'
 import {buildNormalisedSearchText, sortKey} from '#thai'
-import {surnameMiddles, surnamePrefixes, surnameSuffixes, syntheticId} from '../invented.ts'
+import {surnameMiddleSyllables, surnamePrefixes, surnameSuffixes, syntheticId} from '../invented.ts'
 
 const unitCount = 51
 /** The three units whose officials the benchmark's user is permitted to see. */
@@ -97,7 +97,7 @@ const units = (): UnitTable[] =>
 function officialRow(at: number, of: ReturnType<typeof random>, unitIds: string[], now: string): OfficialTable {
   const [personnelType, positionType, positionLevel, positionTitle] = of(posts)
   const firstName = of(names)
-  const surname = of(surnamePrefixes) + of(surnameMiddles) + of(surnameSuffixes)
+  const surname = of(surnamePrefixes) + of(surnameMiddleSyllables) + of(surnameSuffixes)
   const key = sortKey(firstName, surname)
   return {
     id: syntheticId('0', at),
@@ -108,7 +108,7 @@ function officialRow(at: number, of: ReturnType<typeof random>, unitIds: string[
     surname,
     sortKey: key,
     searchText: buildNormalisedSearchText(firstName, surname, positionTitle, String(at + 1)),
-    shelf: calculateOfficialBucket(key),
+    shelf: calculateOfficialSearchBucket(key),
     formerNames: null,
     sex: null,
     birthDate: '1980-05-17',

@@ -27,7 +27,7 @@ const mix = demoPeople.flatMap(({account}) => Array<string>(shares[account] ?? 1
 const stride = 37
 
 /** The period of the user mix: users whose indexes differ by this number copy the same demo account. */
-export const userMixLength = mix.length
+export const demoAccountRotationLength = mix.length
 
 /** Builds an ID that is the same in every run, so that planned URLs still find their records. */
 const idOf = (letter: string, nth: number) => `01${letter}${String(nth).padStart(23, '0')}`

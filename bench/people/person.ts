@@ -7,7 +7,7 @@ import {newId} from '#lib'
 import type {SimulatedUser} from './office.ts'
 
 /** One measured page request. `status` is 0 if there was no response; `at` is the time at which the request started. */
-export type Click = {page: string; status: number; ms: number; at: number}
+export type TimedPageRequest = {page: string; status: number; ms: number; at: number}
 
 const arrivalMs = 10_000
 const thinkingMs = 10_000
@@ -62,7 +62,7 @@ export function createSimulatedBrowser(origin: string, person: SimulatedUser) {
   }
 
   /** Performs one step and measures the time until the final page has arrived, including redirects. */
-  async function click(step: string): Promise<Click & {html(): string}> {
+  async function click(step: string): Promise<TimedPageRequest & {html(): string}> {
     const path = step.replaceAll('{official}', person.officialId).replaceAll('{account}', person.accountId)
     const fields = {submission: newId(), request: 'โปรดแก้ไขหมายเลขโทรศัพท์ในทะเบียนประวัติ'}
     const at = performance.now()
@@ -115,11 +115,11 @@ export async function replayClickSequence(
   walk: string[],
   seed: number,
   forMs: number,
-): Promise<Click[]> {
+): Promise<TimedPageRequest[]> {
   const random = randomFrom(seed + 100_000)
   using browser = createSimulatedBrowser(origin, person)
   const begun = performance.now()
-  const clicks: Click[] = []
+  const clicks: TimedPageRequest[] = []
   for (let due = random() * arrivalMs; due < forMs; due += random() * 2 * thinkingMs) {
     await pause(Math.max(0, begun + due - performance.now()))
     const {html: _, ...click} = await browser.click(walk[clicks.length % walk.length] ?? '/')

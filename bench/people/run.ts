@@ -4,18 +4,24 @@ import {existsSync, readFileSync, writeFileSync} from 'node:fs'
 import {join} from 'node:path'
 import {setTimeout as pause} from 'node:timers/promises'
 import {generateLoad} from '../officials-list/load.ts'
-import {userMixLength} from './office.ts'
-import {type Click, createSimulatedBrowser, planClickSequence, replayClickSequence} from './person.ts'
+import {demoAccountRotationLength} from './office.ts'
+import {createSimulatedBrowser, planClickSequence, replayClickSequence, type TimedPageRequest} from './person.ts'
 import {createCpuTimeReader, peakMegabytes, pidWithChildren} from './usage.ts'
-import {startVersionServer, type Version} from './version.ts'
+import {type BenchmarkedAppVersion, startVersionServer} from './version.ts'
 
 export type LoadTestOptions = {count: number; walks: string[][]; seconds: number; onMariadb: boolean; byPage: boolean}
-export type Phase = {clicks: Click[]; processorMs: number}
+export type Phase = {clicks: TimedPageRequest[]; processorMs: number}
 /**
  * The results of one run. `alone` holds extra clicks made one at a time, so that CPU time can be attributed to each
  * page.
  */
-export type LoadTestResult = {first: Phase; steady: Phase; megabytes: number; alone: Click[]; listsPerSecond: number}
+export type LoadTestResult = {
+  first: Phase
+  steady: Phase
+  megabytes: number
+  alone: TimedPageRequest[]
+  listsPerSecond: number
+}
 
 const afterStartMs = 5000
 const firstMs = 30_000
@@ -24,9 +30,9 @@ const walkLength = 14
 const list = `/personnel/officials?${new URLSearchParams({kind: 'ข้าราชการ', status: 'ปฏิบัติราชการ'})}`
 
 /** The maximum number of planned click sequences. Further users reuse the sequences of users with the same roles. */
-const maxWalks = 4 * userMixLength
+const maxWalks = 4 * demoAccountRotationLength
 
-export async function loadOrPlanClickSequences(version: Version, people: number): Promise<string[][]> {
+export async function loadOrPlanClickSequences(version: BenchmarkedAppVersion, people: number): Promise<string[][]> {
   const count = Math.min(people, maxWalks)
   const file = join(version.office, `walks-${count}.json`)
   if (existsSync(file)) return JSON.parse(readFileSync(file, 'utf8'))
@@ -39,7 +45,7 @@ export async function loadOrPlanClickSequences(version: Version, people: number)
 }
 
 export async function runLoadTest(
-  version: Version,
+  version: BenchmarkedAppVersion,
   {count, walks, seconds, onMariadb, byPage}: LoadTestOptions,
 ): Promise<LoadTestResult> {
   await using server = await startVersionServer(version, count, onMariadb)
@@ -59,7 +65,7 @@ export async function runLoadTest(
   const first = {clicks: clicks.filter(({at}) => at < steadyFrom), processorMs: atSteady - atStart}
   const steady = {clicks: clicks.filter(({at}) => at >= steadyFrom), processorMs: used() - atSteady}
   const megabytes = peakMegabytes(pidWithChildren(pid))
-  const alone: Click[] = []
+  const alone: TimedPageRequest[] = []
   for (const [nth, person] of byPage ? people.entries() : []) {
     using browser = createSimulatedBrowser(origin, person)
     for (const step of walkOf(nth).slice(-2)) {

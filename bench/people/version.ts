@@ -16,7 +16,7 @@ import {readStartFlags} from '../ratio.ts'
 import {addSimulatedUsers} from './office.ts'
 
 /** A version to measure. `tree` is its source folder; `office` is a data folder that is copied for every run. */
-export type Version = {name: string; tree: string; office: string}
+export type BenchmarkedAppVersion = {name: string; tree: string; office: string}
 
 const root = join(import.meta.dirname, '..', '..')
 
@@ -26,7 +26,7 @@ const prepare = (cwd: string, ...args: string[]) =>
   execFileSync(process.execPath, ['--import=./src/quick-start.js', 'bench/people/prepare.ts', ...args], {cwd})
 
 /** Prepares a commit with its own copy of `bench/people`, because those files import that commit's internal names. */
-export function prepareCommitForLoadTest(name: string, officials: string): Version {
+export function prepareCommitForLoadTest(name: string, officials: string): BenchmarkedAppVersion {
   const commit = git(root, 'rev-parse', '--verify', '--end-of-options', `${name}^{commit}`).trim()
   const tree = join(tmpdir(), 'mukda-people', commit)
   const office = join(tree, `office-${officials}`)
@@ -48,7 +48,11 @@ export function prepareCommitForLoadTest(name: string, officials: string): Versi
  * Prepares the working tree for measurement. When compared with an earlier version, it uses a migrated copy of that
  * version's data, so that the same URLs open the same records.
  */
-export function prepareWorkingTreeForLoadTest(office: string, officials: string, earlier?: Version): Version {
+export function prepareWorkingTreeForLoadTest(
+  office: string,
+  officials: string,
+  earlier?: BenchmarkedAppVersion,
+): BenchmarkedAppVersion {
   if (earlier) fs.cpSync(earlier.office, office, {recursive: true})
   prepare(root, urlIn(office), office, ...(earlier ? [] : [officials]))
   return {name: 'working tree', tree: root, office}
@@ -71,7 +75,7 @@ const readAllocatorEnv = (tree: string) => ({
 })
 
 /** Starts the server, with one process unless `PROCESSES` says otherwise and the database allows it. */
-export async function startVersionServer({tree, office}: Version, count: number, onMariadb = false) {
+export async function startVersionServer({tree, office}: BenchmarkedAppVersion, count: number, onMariadb = false) {
   await using started = new AsyncDisposableStack()
   const folder = started.use(fs.mkdtempDisposableSync(join(tmpdir(), 'mukda-people-'))).path
   fs.cpSync(office, folder, {recursive: true})

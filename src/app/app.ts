@@ -1,5 +1,5 @@
 import Koa from 'koa'
-import {type Deps, isClusterSilent, runReadOnlyRequest} from '#core'
+import {type Deps, isClusterUnresponsive, runReadOnlyRequest} from '#core'
 import {trafficLogMiddleware} from '#modules/privacy'
 import {authenticate, requireSignIn} from '#services/accounts'
 import {bearerTokenMiddleware} from '#services/api'
@@ -16,6 +16,7 @@ import {
   healthMiddleware,
   localhostOnly,
   type Middleware,
+  maxUploadFileMegabytes,
   pagesMiddleware,
   portalsMiddleware,
   type RequestState,
@@ -24,7 +25,6 @@ import {
   requireSameOrigin,
   securityHeaders,
   shedLoad,
-  uploadMegabytes,
 } from '#web'
 import {hideEmptyInboxes, navCountsMiddleware} from './task-counts.ts'
 
@@ -57,14 +57,14 @@ export function createApp(
   if (watchesRestore) app.use(refuseWhileRestoring(deps))
   // This runs before authentication, so that the traffic log also includes requests that are rejected immediately.
   app.use(trafficLogMiddleware(deps))
-  if (shedsLoad) app.use(shedLoad(undefined, () => isClusterSilent(deps.db)))
+  if (shedsLoad) app.use(shedLoad(undefined, () => isClusterUnresponsive(deps.db)))
   app.use(bearerTokenMiddleware(deps))
   app.use(requireSameOrigin(deps.config))
   app.use(portalsMiddleware(deps, fileLimitMiddleware(deps)))
   app.use(authenticate(deps))
   // This runs after the session is loaded, so that the read cache is never older than the user's permissions.
   app.use((ctx, next) => (ctx.method === 'GET' ? runReadOnlyRequest(next) : next()))
-  app.use(bodyMiddleware({fileMegabytes: uploadMegabytes}))
+  app.use(bodyMiddleware({fileMegabytes: maxUploadFileMegabytes}))
   if (countsTasks) app.use(navCountsMiddleware(deps)).use(hideEmptyInboxes(deps))
   for (const {middleware: passes} of deps.modules) if (passes) app.use(passes(deps))
   app.use(buildPublicRouter(deps).routes() as Koa.Middleware<RequestState>)

@@ -40,7 +40,7 @@ export async function prepareDatabase(
 
 const print = (line: string) => void process.stderr.write(`${line}\n`)
 
-export const printMigrationProgress = (lang: Lang): MigrationProgress => ({
+export const createMigrationProgressPrinter = (lang: Lang): MigrationProgress => ({
   onWait: () => print(translator(lang)('upgrade.waiting')),
   onStep: (name, at, of) => print(translator(lang)('upgrade.step', {name, at, of})),
 })
@@ -48,7 +48,7 @@ export const printMigrationProgress = (lang: Lang): MigrationProgress => ({
 const progressIntervalMs = 2000
 
 /** Prints the progress of a backup or restore on standard error every few seconds, so a short one prints nothing. */
-export function printBackupProgress(lang: Lang): BackupProgressListener {
+export function createBackupProgressPrinter(lang: Lang): BackupProgressListener {
   let printedAt = performance.now()
   return (progress) => {
     if (performance.now() - printedAt < progressIntervalMs) return
@@ -64,14 +64,14 @@ export function printBackupProgress(lang: Lang): BackupProgressListener {
 export async function upgradeDatabase(config: Config, db: Deps['db'], options: Options): Promise<string[]> {
   const {lang = 'en', confirmed = true, makesCopy = true} = options
   const t = translator(lang)
-  const progress = printMigrationProgress(lang)
+  const progress = createMigrationProgressPrinter(lang)
   let isNew = false
   let step = ''
   async function copy() {
     const keys = options.keys ?? readKeys(config.secretFile)
     if (confirmed) await assertKeysMatchDatabase(db, keys, config.secretFile)
     print(t('upgrade.copying'))
-    const file = await backUpBeforeUpgrade({config, db, keys, clock: systemClock()}, printBackupProgress(lang))
+    const file = await backUpBeforeUpgrade({config, db, keys, clock: systemClock()}, createBackupProgressPrinter(lang))
     print(t('upgrade.copy', {file, guide: 'docs/operating/operating.md'}))
   }
   const done = await migrate(db, undefined, {

@@ -1,9 +1,9 @@
 // The pages and forms that the search offers beside the entries of the navigation. Each is shown under the condition
 // that its route checks; test/services/search/pages.http.test.ts opens all of them as every person of the example.
 import {type Ability, type Action, canSome, type Subject} from '#core'
-import type {SearchPage} from '#services/search'
+import type {SearchablePage} from '#services/search'
 
-type VisibilityCheck = SearchPage['shows']
+type VisibilityCheck = SearchablePage['shows']
 type Row = [href: string, label: string, keywords?: string]
 
 const may =
@@ -17,7 +17,7 @@ const may =
  */
 const everybody: VisibilityCheck = () => true
 
-const pagesFor = (shows: VisibilityCheck, ...rows: Row[]): SearchPage[] =>
+const pagesFor = (shows: VisibilityCheck, ...rows: Row[]): SearchablePage[] =>
   rows.map(([href, label, keywords = '']) => ({href, label, keywords, shows}))
 
 const ownFile = '/personnel/officials/:own'

@@ -1,8 +1,8 @@
 import type {Server} from 'node:http'
 import {flushCompileCache} from 'node:module'
 import {setTimeout as pause} from 'node:timers/promises'
-import {awaitPendingAccessRecords, type Config, type Deps, tryAcquireServerLock} from '#core'
-import {once, useLittleMemory} from '#lib'
+import {awaitPendingAccessLogWrites, type Config, type Deps, tryAcquireServerLock} from '#core'
+import {enableEarlyGarbageCollection, once} from '#lib'
 import {loadBuiltInRuleCatalogue} from '#modules/compliance'
 import {firstRunCode} from '#services/accounts'
 import {assertGregorianClock, watchClock} from '#services/health'
@@ -50,7 +50,7 @@ export async function serve(config: Config, {listening, beforeJobs}: Options = {
   await beforeJobs?.(deps)
   const server =
     listening?.removeAllListeners('request').on('request', answer) ?? (await startHttpServer(config, answer))
-  useLittleMemory()
+  enableEarlyGarbageCollection()
   const jobs = startJobs(deps)
   closeOnSignal(server, deps, () => Promise.all([jobs.stop(), workers.stop(), stopWatching?.()]))
   const path = getServerUrl(config, server)
@@ -83,7 +83,7 @@ function closeOnSignal(server: Server, deps: Deps, stopWork: () => Promise<unkno
     server.close()
     server.closeIdleConnections()
     await stopWork()
-    await awaitPendingAccessRecords()
+    await awaitPendingAccessLogWrites()
     for (const module of deps.modules) await module.stop?.(deps)
     await deps.db.destroy()
     process.exit(0)

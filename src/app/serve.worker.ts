@@ -2,8 +2,8 @@
 
 import {once} from 'node:events'
 import type {AddressInfo} from 'node:net'
-import {awaitPendingAccessRecords, type Config} from '#core'
-import {useLittleMemory} from '#lib'
+import {awaitPendingAccessLogWrites, type Config} from '#core'
+import {enableEarlyGarbageCollection} from '#lib'
 import {loadBuiltInRuleCatalogue} from '#modules/compliance'
 import {watchClock} from '#services/health'
 import {createApp} from './app.ts'
@@ -29,14 +29,14 @@ loadBuiltInRuleCatalogue(deps)
 // Timeouts are disabled here, because the main process enforces them.
 const server = createServer({requestTimeout: 0, keepAliveTimeout: 0}, createApp(deps, {shedsLoad: true}).callback())
 await once(server.listen(0, '127.0.0.1'), 'listening')
-useLittleMemory()
+enableEarlyGarbageCollection()
 if (process.connected) process.send?.((server.address() as AddressInfo).port)
 warmUp(deps).catch((err) => process.connected && deps.log.error({err}, 'warm-up'))
 
 await disconnected
 server.close()
 await stopWatching()
-await awaitPendingAccessRecords()
+await awaitPendingAccessLogWrites()
 for (const module of started) await module.stop?.(deps)
 await deps.db.destroy()
 process.exit(0)

@@ -6,7 +6,6 @@ import {buildTaskQueue, collectAvailableTasks, type QueuedTask, type Task} from 
 import {
   type Ctx,
   findNavEntry,
-  followsChange,
   hasFlash,
   listNavEntries,
   type Middleware,
@@ -14,6 +13,7 @@ import {
   type NavEntry,
   type RequestState,
   wantsJson,
+  wasRedirectedAfterChange,
 } from '#web'
 
 /**
@@ -112,13 +112,13 @@ export const navCountsMiddleware = (deps: Deps): Middleware =>
       const sentTo = ctx.path
       return next().finally(() => Object.assign(byAccount.get(account.id) ?? {}, {until: 0, sentTo}))
     }
-    // `followsChange` also detects a change saved by another process in a cluster.
-    const isStale = !isSameReader || performance.now() > cached.until || followsChange(ctx)
+    // `wasRedirectedAfterChange` also detects a change saved by another process in a cluster.
+    const isStale = !isSameReader || performance.now() > cached.until || wasRedirectedAfterChange(ctx)
     if (isStale && ctx.path !== '/' && !caller.actor.token && wantsPage(ctx)) {
       const queue = cacheNavCounts(ctx, deps, (await collectAvailableTasks(deps, caller)).tasks)
-      // Suggest a next task only after the user has saved a form. `followsChange` is also true just after sign-in, so a
+      // Suggest a next task only after the user has saved a form. `wasRedirectedAfterChange` is also true just after sign-in, so a
       // flash message or a recorded form path (`sentTo`) is required.
-      if (hasFlash(ctx) || (followsChange(ctx) && cached?.sentTo)) offerNextTask(ctx, queue, cached)
+      if (hasFlash(ctx) || (wasRedirectedAfterChange(ctx) && cached?.sentTo)) offerNextTask(ctx, queue, cached)
     }
     return next()
   }

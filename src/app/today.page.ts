@@ -8,7 +8,7 @@ import {
   type QueuedTask,
   type Task,
   type TaskQueueSection,
-  taskQueueDays,
+  taskQueueLookaheadDays,
 } from '#services/tasks'
 import {addDays, type Day, daysBetween, formatDay, type Lang, weekdayOf} from '#thai'
 import type {NavEntry} from '#web'
@@ -135,7 +135,7 @@ export function todayPage({tasks, entries, openSteps, counted}: TodayData, reade
       later.length === 0
         ? null
         : {
-            label: t('home.dueLater', {day: addDays(today, taskQueueDays), count: total(later)}),
+            label: t('home.dueLater', {day: addDays(today, taskQueueLookaheadDays), count: total(later)}),
             rows: later.map(rowOf),
           },
     footLinks: (counted ? [] : tasks.filter(isNote)).map(({label, about, href}) => ({

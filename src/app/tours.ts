@@ -3,7 +3,7 @@
 // URL.
 import type {Deps, Module} from '#core'
 import {notFound} from '#lib'
-import {type DefinePages, setTourStep, type Tour} from '#web'
+import {type PageRouteRegistrar, setTourStep, type Tour} from '#web'
 
 type Query = {executeTakeFirst(): Promise<{id: string} | undefined>}
 
@@ -105,7 +105,7 @@ const demoTours: Tour[] = [
   },
 ]
 
-const routes: DefinePages = (router, deps) => {
+const routes: PageRouteRegistrar = (router, deps) => {
   if (!deps.config.demo) return
   router.get('/demo/tours/end', (ctx) => {
     setTourStep(ctx, null)

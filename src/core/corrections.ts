@@ -34,7 +34,7 @@ type CorrectionOptions<Row, Input, Result, Parent> = {
  * A correction or withdrawal, as returned by `correction` and `withdrawal`. Forms, imports and the demo data all
  * execute it through `run`.
  */
-export type DeclaredCorrection<Row, Input, Result> = Pick<
+export type RunnableCorrection<Row, Input, Result> = Pick<
   CorrectionOptions<Row, Input, Result, never>,
   'version' | 'guard'
 > & {
@@ -72,7 +72,7 @@ export function buildCorrectionMethods<Row, Action = never>(rows: RowWriter<Row>
     (kind: 'correction' | 'withdrawal') =>
     <Input = object, Result = void, Parent = undefined>(
       declaration: LockStrategy<Row, Action, Parent> & CorrectionOptions<Row, Input, Result, Parent>,
-    ): DeclaredCorrection<Row, Input, Result> => {
+    ): RunnableCorrection<Row, Input, Result> => {
       async function lock(
         tx: Tx,
         {id, parentId = '', version}: CorrectionTarget,

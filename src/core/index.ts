@@ -9,15 +9,19 @@ export {
   readConfig,
   redactDatabaseUrl,
 } from './config/config.ts'
-export {adoptKeys, assertKeysMatchDatabase, registerOrVerifyKeys} from './config/installation.store.ts'
+export {
+  assertKeysMatchDatabase,
+  registerOrVerifyKeys,
+  replaceEncryptionKeyFingerprint,
+} from './config/installation.store.ts'
 export type {MailConfig} from './config/mail-config.ts'
 export {type IdentityProvider, signOnProvider} from './config/provider-config.ts'
-export type {DeclaredCorrection, ReasonOnlyInput} from './corrections.ts'
+export type {ReasonOnlyInput, RunnableCorrection} from './corrections.ts'
 export {awaitAll} from './db/await-all.ts'
 export {batchLookups} from './db/batch-lookups.ts'
 export {awaitStatements, inBatches, prefetchNext, readInBatches, yieldToEventLoop} from './db/batches.ts'
 export {createBucketIndex, sumByteLengths, type TrigramTable} from './db/bucket-index.ts'
-export type {Buckets} from './db/buckets.ts'
+export type {SortedBucketNumbers} from './db/buckets.ts'
 export {cached, runReadOnlyRequest} from './db/cache.ts'
 export {changeMany, insertMany, maxBatchRows, overwriteMany} from './db/cached-insert.ts'
 export {cachedQuery, cachedRows} from './db/cached-query.ts'
@@ -29,11 +33,11 @@ export {
 } from './db/concatenated-query.ts'
 export type {Database, Reader, Writer} from './db/database.ts'
 export {
-  asciiParameter,
   columnContains,
   columnMatchesSearch,
   forceIndexHint,
   forceJoinOrder,
+  getAsciiSqlPlaceholder,
   isDatabaseServer,
   isDatabaseUnavailable,
   isDiskFullError,
@@ -53,17 +57,17 @@ export {insertOrRefuse} from './db/insert-or-refuse.ts'
 export {type DatabaseSize, databaseSize, databaseVersion, hasTrigger, localServerFolder} from './db/measure.ts'
 export {isRestoring} from './db/migration-lease.ts'
 export {
-  LaterVersionError,
   listAppliedMigrations,
   type MigrationProgress,
   migrate,
+  NewerDataVersionError,
   pendingMigrations,
 } from './db/migrator.ts'
-export {isClusterSilent} from './db/mysql/dialect.ts'
+export {isClusterUnresponsive} from './db/mysql/dialect.ts'
 export {failoverMs} from './db/mysql/errors.ts'
 export {rawQuery} from './db/raw-query.ts'
 export {DatabaseNotEmptyError, type RebuildOptions, rebuildDatabase} from './db/rebuild.ts'
-export {asUntypedDatabase, type RecordBatch, readBatch, rowById, type TableName, updateRow} from './db/rows.ts'
+export {asUntypedDatabase, type RecordBatchSelector, readBatch, rowById, type TableName, updateRow} from './db/rows.ts'
 export {assertSchemaComplete, readSchemaLines} from './db/schema.ts'
 export {inSnapshot, type RawRow} from './db/snapshot.ts'
 export {compileSqlCondition, SqlCondition} from './db/sql-condition.ts'
@@ -78,8 +82,8 @@ export {translateCitation} from './i18n/citations.ts'
 export {termsInEnglish} from './i18n/terms.ts'
 export {langs, readMessageAreas, type Translate, translator} from './i18n/translator.ts'
 export {
+  type ActorAccessListLoader,
   type Deps,
-  type LoadActorLinks,
   listEnabledModules,
   listEnabledModulesFromAbility,
   type Module,
@@ -92,7 +96,7 @@ export {
   type Abilities,
   type Ability,
   type Action,
-  type ActorLinkLists,
+  type ActorLinkedRecordIds,
   type ActorLinkName,
   type ActorLinks,
   buildAbility,
@@ -126,14 +130,14 @@ export {
 } from './permissions/mandate.ts'
 export {createRowPrecheck} from './permissions/row-precheck.ts'
 export {
-  canOnMatchingRows,
-  listPermissionBranches,
+  canAccessAllMatchingRows,
+  listPermissionRowFilters,
   splitRulesIntoBranches,
   subqueryHasId,
   visible,
   withoutIndex,
 } from './permissions/visible.ts'
-export {awaitPendingAccessRecords, awaitWriteOrContinueInBackground, recordReadAccess} from './record-access.ts'
+export {awaitPendingAccessLogWrites, awaitWriteOrContinueInBackground, recordReadAccess} from './record-access.ts'
 export type {RecordKind} from './record-kind.ts'
 export {formatTrailActor} from './trail/actor-name.ts'
 export type {Alert, AlertValue, NewEvent} from './trail/event.ts'

@@ -36,14 +36,14 @@ export type ResolveScope = (
  * Loads the IDs of individual records that restrict or extend an actor's permissions beyond their roles, such as agenda
  * items they are recused from. The lists are keyed by the names that `abilities.ts` passes to `tied`.
  */
-export type LoadActorLinks = (db: Reader, actor: Actor, day: Day) => Promise<ActorLinks>
+export type ActorAccessListLoader = (db: Reader, actor: Actor, day: Day) => Promise<ActorLinks>
 
 export interface Module {
   name: string
   abilities?: DefineAbilities
   /** A resolver for each kind of grant scope that this module owns: `{unit: resolver}`. */
   scopes?: Record<string, ResolveScope>
-  ties?: LoadActorLinks
+  ties?: ActorAccessListLoader
   /** The module's record types, keyed by permission subject. */
   records?: Record<string, RecordKind>
   /** The module's event listeners. Use the function form if they need `Deps` as well as their transaction. */

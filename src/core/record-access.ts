@@ -13,7 +13,7 @@ const retryTimeoutMs = 600_000
 const pendingWrites = new Set<Promise<void>>()
 
 /** Resolves when the pending writes have ended. */
-export const awaitPendingAccessRecords = async (): Promise<void> => void (await Promise.allSettled(pendingWrites))
+export const awaitPendingAccessLogWrites = async (): Promise<void> => void (await Promise.allSettled(pendingWrites))
 
 /**
  * Records a read access by running `act` in a transaction, which is retried in the background while the database is

@@ -41,7 +41,7 @@ function pastClock(day: Day): Clock {
  * Returns the timestamp to display for a backdated demo event. `at` is the real time at which the event was written,
  * and `clock` holds the simulated date. Returns undefined if `at` already falls on the simulated date.
  */
-export function scenarioTimestamp(clock: Clock, at: string): string | undefined {
+export function getBackdatedDemoTimestamp(clock: Clock, at: string): string | undefined {
   const day = clock.today()
   if (bangkokDay(at) === day) return undefined
   return bangkokDay(clock.now()) === day ? clock.now() : morningOf(day)

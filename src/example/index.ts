@@ -1,6 +1,6 @@
 // The example province. It is written through the same actions as the pages, so it obeys every rule that they do.
 import type {Deps, Listener} from '#core'
-import {scenarioTimestamp} from './acting.ts'
+import {getBackdatedDemoTimestamp} from './acting.ts'
 import {demo as audit} from './audit/index.ts'
 import {demo as committee} from './committee/index.ts'
 import {demo as compliance} from './compliance/index.ts'
@@ -58,7 +58,7 @@ const refuseAfter = (today: string): Listener => ({
  */
 export async function writeExample(deps: Deps, onStep?: (name: string, at: number, of: number) => void): Promise<void> {
   const listeners = [...deps.listeners, refuseAfter(deps.clock.today())]
-  const storyDeps = {...deps, listeners, storyInstantOf: scenarioTimestamp}
+  const storyDeps = {...deps, listeners, storyInstantOf: getBackdatedDemoTimestamp}
   const all = Object.entries(exampleSeedSteps)
   for (const [at, [name, step]] of all.entries()) {
     onStep?.(name, at + 1, all.length)

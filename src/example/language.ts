@@ -8,5 +8,5 @@ import type {Lang} from '#thai'
 export const exampleLang: Lang = process.env.MUKDA_EXAMPLE_LANG === 'en' ? 'en' : 'th'
 
 /** Returns the catalogue in the language of the example. The English one must have the shape of the Thai one. */
-export const chooseCatalogue = <Texts>(thai: Texts, english: NoInfer<Texts>): Texts =>
+export const chooseDemoTextsByLanguage = <Texts>(thai: Texts, english: NoInfer<Texts>): Texts =>
   exampleLang === 'en' ? english : thai

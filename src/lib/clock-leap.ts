@@ -11,7 +11,7 @@ const maxAheadMs = 35 * 86_400_000
  * The largest backward jump of the clock that is still trusted. It exceeds normal time server corrections and the
  * differences between cluster machines.
  */
-export const clockDriftMs = 10 * 60_000
+export const maxBackwardClockJumpMs = 10 * 60_000
 
 /** The last trusted time, in milliseconds. Null if the clock is not monitored, as in the demo. */
 let trusted: number | null = null
@@ -21,10 +21,10 @@ export function setTrustedTime(ms: number | null): void {
 }
 
 /** Whether the system clock was set to a Buddhist Era year (2400 or later) instead of a Gregorian year. */
-export const isBuddhistClock = (): boolean => Date.now() >= Date.parse('2400-01-01T00:00+07:00')
+export const isClockInBuddhistEra = (): boolean => Date.now() >= Date.parse('2400-01-01T00:00+07:00')
 
 export const hasClockLeaptSince = (ms: number, aheadMs = maxAheadMs): boolean =>
-  Date.now() - ms > aheadMs || ms - Date.now() > clockDriftMs
+  Date.now() - ms > aheadMs || ms - Date.now() > maxBackwardClockJumpMs
 
 export const hasClockLeapt = (): boolean => trusted !== null && hasClockLeaptSince(trusted)
 
@@ -35,7 +35,7 @@ export const hasClockLeapt = (): boolean => trusted !== null && hasClockLeaptSin
 export const trustedNow = (): number => (trusted !== null && hasClockLeaptSince(trusted) ? trusted : Date.now())
 
 /** Returns the last trusted time if the clock has jumped, and otherwise undefined. */
-export const trustedInstantAfterLeap = (): string | undefined =>
+export const getTrustedTimeAfterJump = (): string | undefined =>
   hasClockLeapt() ? new Date(trustedNow()).toISOString() : undefined
 
 /**

@@ -1,5 +1,5 @@
 // The only source of time: the current instant, and the legal day in Bangkok.
-import {trustedInstantAfterLeap, trustedNow} from './clock-leap.ts'
+import {getTrustedTimeAfterJump, trustedNow} from './clock-leap.ts'
 
 /**
  * A source of time. `now()` is an ISO timestamp in UTC, and `today()` the date in Bangkok as `YYYY-MM-DD`. `inTrail()`
@@ -45,7 +45,7 @@ export function systemClock(): Clock {
   let known = {since: 0, day: '1970-01-01'}
   return {
     now,
-    inTrail: trustedInstantAfterLeap,
+    inTrail: getTrustedTimeAfterJump,
     today() {
       // Use the last trusted time if the system clock has jumped. A wrong date would otherwise activate or expire
       // users' role assignments, and be stored on records.

@@ -5,7 +5,7 @@ import {releaseBuffer} from './release.ts'
 import type {Keys} from './secrets.ts'
 
 /** Encrypts a text. `purpose` binds the result to its column, so a value copied elsewhere cannot be decrypted. */
-export function seal(keys: Pick<Keys, 'field'>, purpose: string, text: string): string {
+export function encryptFieldText(keys: Pick<Keys, 'field'>, purpose: string, text: string): string {
   return sealBytes(keys.field, purpose, Buffer.from(text, 'utf8')).toString('base64url')
 }
 
@@ -13,7 +13,7 @@ export function seal(keys: Pick<Keys, 'field'>, purpose: string, text: string): 
  * Decrypts a text.
  * @throws Error if the key is wrong or the value was altered
  */
-export function unseal(keys: Pick<Keys, 'field'>, purpose: string, sealed: string): string {
+export function decryptFieldText(keys: Pick<Keys, 'field'>, purpose: string, sealed: string): string {
   return unsealBytes(keys.field, purpose, Buffer.from(sealed, 'base64url')).toString('utf8')
 }
 

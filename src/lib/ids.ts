@@ -1,7 +1,7 @@
 // Ids are made by the application: 26 characters, ordered by time, never reused.
 
 import {monotonicFactory} from 'ulid'
-import {clockDriftMs, trustedNow} from './clock-leap.ts'
+import {maxBackwardClockJumpMs, trustedNow} from './clock-leap.ts'
 import {pooledRandomBytes} from './random-bytes.ts'
 
 let bytes = pooledRandomBytes(1024)
@@ -22,7 +22,7 @@ let latest = 0
 export function newId(): string {
   const now = trustedNow()
   // Reset the generator when the clock is set back. Otherwise IDs would keep the time of the clock that was ahead.
-  if (now < latest - clockDriftMs) next = monotonicFactory(random)
+  if (now < latest - maxBackwardClockJumpMs) next = monotonicFactory(random)
   latest = now
   return next(now)
 }

@@ -16,19 +16,19 @@ export {
   systemClock,
 } from './clock.ts'
 export {
-  clockDriftMs,
+  getTrustedTimeAfterJump,
   hasClockLeapt,
   hasClockLeaptSince,
-  isBuddhistClock,
+  isClockInBuddhistEra,
+  maxBackwardClockJumpMs,
   requireTrustedClock,
   setTrustedTime,
-  trustedInstantAfterLeap,
   trustedNow,
 } from './clock-leap.ts'
 export {isRootFolder, makePrivateFolder, readText} from './disk.ts'
-export {blindIndex, seal, sealBytes, unseal, unsealBytes} from './encryption.ts'
+export {blindIndex, decryptFieldText, encryptFieldText, sealBytes, unsealBytes} from './encryption.ts'
 export {idPattern, newId, pluckIds, shortIdCode} from './ids.ts'
-export {useLittleMemory} from './little-memory.ts'
+export {enableEarlyGarbageCollection} from './little-memory.ts'
 export {
   isMailAddress,
   maskMailAddress,
@@ -50,12 +50,12 @@ export {
   orNotFound,
   type Problem,
   Refusal,
+  type RefusalFixLink,
   type RefusalKind,
-  type Remedy,
   refusalHttpStatus,
 } from './refusal.ts'
-export {releasableBytes, releaseBuffer} from './release.ts'
+export {allocateReleasableBuffer, releaseBuffer} from './release.ts'
 export {derivePurposeKey, type Keys, readKeys} from './secrets.ts'
 export {type SuppressibleCount, sumCounts, suppressSmallCounts} from './small-numbers.ts'
-export {type AcceptedBy, frozenJsonReader, type Json, readJson} from './stored-json.ts'
+export {type AssertSchemaAccepts, createImmutableJsonReader, type Json, readJson} from './stored-json.ts'
 export {hashToken, newToken} from './tokens.ts'

@@ -8,7 +8,7 @@ export type Message = {key: string; values?: Record<string, string | number>}
 export type Problem = {field: string; message: Message}
 
 /** A link to the page where the user can resolve a refusal, passed as its `detail.remedy`. `label` is a message key. */
-export type Remedy = {label: string; href: string}
+export type RefusalFixLink = {label: string; href: string}
 
 export const refusalHttpStatus = {
   'bad-request': 400,

@@ -16,4 +16,4 @@ export function releaseBuffer({buffer, byteLength}: Uint8Array): void {
  * Allocates bytes that `releaseBuffer` returns to the operating system. Ordinary buffers return to the allocator, which
  * may keep them.
  */
-export const releasableBytes = (size: number) => new Uint8Array(new ArrayBuffer(size, {maxByteLength: size}))
+export const allocateReleasableBuffer = (size: number) => new Uint8Array(new ArrayBuffer(size, {maxByteLength: size}))

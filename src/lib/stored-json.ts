@@ -22,7 +22,7 @@ export function readJson(json: string | null | undefined): unknown {
  * depend on it. Content that does not match the schema throws in tests. In production the first mismatch is reported as
  * a process warning and the content is still returned, so that a schema can never lock an office out of a document.
  */
-export function frozenJsonReader<T>(name: string, schema: ZodType<T, T>): (json: string) => T {
+export function createImmutableJsonReader<T>(name: string, schema: ZodType<T, T>): (json: string) => T {
   let hasWarned = false
   return (json) => {
     const content = readJson<T>(json)
@@ -42,4 +42,4 @@ export function frozenJsonReader<T>(name: string, schema: ZodType<T, T>): (json:
  * A compile-time check that the Zod schema accepts every value of the type `Written`. The result is `Written`
  * unchanged. Use it when the type of stored JSON cannot be derived from its schema, as with a snapshot of a table row.
  */
-export type AcceptedBy<Schema extends ZodType, Written extends input<Schema>> = Written
+export type AssertSchemaAccepts<Schema extends ZodType, Written extends input<Schema>> = Written

@@ -1,8 +1,18 @@
 // The web layer that modules build their pages with: middleware, routing, forms, lists, rendering and navigation.
 
-export {isSameValue, omitFromBaseline, readBaseline} from './forms/baseline.ts'
-export {acceptsConfirmationQuestions, type Consequence, questionsNotice} from './forms/confirmation-questions.ts'
-export {correctionForm, correctionReason, loadEntry, withdrawalButton, withdrawalForm} from './forms/correction-form.ts'
+export {isSameValue, omitFromBaseline, readOriginalFormValueHashes} from './forms/baseline.ts'
+export {
+  acceptsConfirmationQuestions,
+  buildConfirmationQuestionsNotice,
+  type LabelledDerivedValue,
+} from './forms/confirmation-questions.ts'
+export {
+  correctionForm,
+  correctionReason,
+  createChildEntryLoader,
+  withdrawalButton,
+  withdrawalForm,
+} from './forms/correction-form.ts'
 export * as field from './forms/field.ts'
 export {rowField} from './forms/field.ts'
 export {buildFormWidgets, type Fields, type Input, parseFields, type VersionedInput} from './forms/field-set.ts'
@@ -13,34 +23,34 @@ export {
   type FormValues,
   formModel,
   type Option,
-  plainOptions,
+  toUntranslatedOptions,
 } from './forms/form.ts'
 export type {FormDeclaration, ShownForm, Submission} from './forms/form-declaration.ts'
 export {formGroup, loadById} from './forms/form-group.ts'
 export {confirmButton, type FormPageOptions} from './forms/form-page.ts'
 export {
-  callerWithSubmission,
   type FormResult,
   type FormRoute,
   type FormState,
   findFormByAction,
   formRoute,
+  getCallerWithSubmissionId,
   initialFormState,
 } from './forms/form-route.ts'
 export {rowSchema} from './forms/row-schema.ts'
 export {
+  buildCheckboxListPage,
+  bulkSelectionFields,
+  type CheckboxListRow,
+  checkboxListPageSize,
   type RowSelection,
   readPageOffset,
   requireSelectedRows,
-  type TickRow,
-  tickFields,
-  tickPage,
-  tickPageSize,
   toRowSelection,
   validateRowSelection,
 } from './forms/tick-page.ts'
 export {bodyMiddleware, readUploadedFiles} from './http/body.ts'
-export {uploadMegabytes} from './http/body-limits.ts'
+export {maxUploadFileMegabytes} from './http/body-limits.ts'
 export {compressionMiddleware} from './http/compress.ts'
 export {
   type Ctx,
@@ -65,14 +75,14 @@ export {
   type ListFilterField,
 } from './lists/filters-page.ts'
 export {type Column, type ListPageOptions, listPage, type NamedListItem} from './lists/list-page.ts'
-export {buildOpenWorkCard, linksToOpenWork, loadEarlierWorkCard, maxOpenItems} from './lists/open-work.ts'
+export {buildOpenWorkCard, buildUnfinishedWorkLinks, loadPriorYearBacklogCard, maxOpenItems} from './lists/open-work.ts'
 export {buildPager, withQuery} from './lists/paging.ts'
 export {sendWorkbook} from './lists/send-workbook.ts'
 export {
   buildPublicRouter,
-  type DefinePages,
   findRoutePattern,
   loadModuleRoutes,
+  type PageRouteRegistrar,
   pagesMiddleware,
   preloadPages,
   replayFormSubmission,
@@ -82,11 +92,11 @@ export {loadRecordPanels, type Panel, type PanelLoader} from './panels.ts'
 export {listPortals, loadPortalRoutes, type Portal, portalsMiddleware} from './portals.ts'
 export {assetsMiddleware, pdfjsUrl} from './rendering/assets.ts'
 export {errorMiddleware} from './rendering/failures.ts'
-export {followsChange, hasFlash} from './rendering/flash.ts'
+export {hasFlash, wasRedirectedAfterChange} from './rendering/flash.ts'
 export {layoutModel} from './rendering/layout.ts'
 export {findNavEntry, groupIcons, listNavEntries, type NavCounts, type NavEntry} from './rendering/navigation.ts'
 export {type Crumb, type Page, redirectAfterChange, show, translatorFor, wantsJson} from './rendering/page.ts'
-export {getPageReader, type PageReader, type PageReaderWithActor} from './rendering/reader.ts'
+export {getPageReader, type PageReaderWithActor, type PageViewerContext} from './rendering/reader.ts'
 export {createRenderer, trustedHtml} from './rendering/render.ts'
 export {listTours, setTourStep, type Tour, tourStepPath} from './rendering/tour.ts'
 export {callout, type Fact, fact, optionalFact, pageHead} from './rendering/view-model.ts'

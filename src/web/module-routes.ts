@@ -1,30 +1,30 @@
 import type {Middleware} from 'koa'
 import {type Deps, hasRole, listEnabledModules} from '#core'
-import {createObjectCache, notFound, once, Refusal, type Remedy} from '#lib'
+import {createObjectCache, notFound, once, Refusal, type RefusalFixLink} from '#lib'
 import {findFormByAction} from './forms/form-route.ts'
 import type {Ctx, RequestState} from './http/context.ts'
 import {Router, type Routes} from './http/router.ts'
 
-export type DefinePages = (router: Routes, deps: Deps) => void
+export type PageRouteRegistrar = (router: Routes, deps: Deps) => void
 
 declare module '#core' {
   interface Module {
     /** Middleware for every request, after the caller is known and before any route is looked up. */
     middleware?(deps: Deps): Middleware<RequestState>
     /** Routes that can be used without signing in. */
-    publicRoutes?: DefinePages
+    publicRoutes?: PageRouteRegistrar
     /**
      * The module's pages for signed-in users. `under` lists the first segments of their paths. `read` loads their code
      * when a page is first opened, which saves start-up time and memory.
      */
-    pages?: {under: readonly string[]; read(): Promise<DefinePages>}
+    pages?: {under: readonly string[]; read(): Promise<PageRouteRegistrar>}
   }
 }
 
 declare module '#core' {
   interface RecordKind {
     /** Loads the routes of this record type, if they are not part of its module's `pages`. */
-    pages?(): Promise<DefinePages>
+    pages?(): Promise<PageRouteRegistrar>
   }
 }
 
@@ -110,7 +110,7 @@ export async function preloadPages(deps: Deps, between: () => Promise<void>): Pr
 }
 
 function moduleDisabledRefusal({state}: Ctx): Refusal {
-  const remedy: Remedy = {label: 'start.form.start.title', href: '/start'}
+  const remedy: RefusalFixLink = {label: 'start.form.start.title', href: '/start'}
   const detail = hasRole(state.caller.actor, 'administrator') ? {remedy} : {}
   return new Refusal('forbidden', {key: 'refusal.moduleOff'}, [], detail)
 }

@@ -5,7 +5,7 @@ import {setImmediate as nextTurn, setTimeout as pause} from 'node:timers/promise
 import type {Middleware} from 'koa'
 import {failoverMs} from '#core'
 import {Refusal} from '#lib'
-import {followsChange} from './rendering/flash.ts'
+import {wasRedirectedAfterChange} from './rendering/flash.ts'
 
 const overloadLimits = {
   /** The number of queued requests started at once. Between batches, the server accepts new requests. */
@@ -83,7 +83,7 @@ export function shedLoad(limits = overloadLimits, isHeldUp = () => false): Middl
     if (ctx.method !== 'GET' && ctx.method !== 'HEAD') return next()
     const waiting = {...Promise.withResolvers<void>(), since: performance.now()}
     // The page that confirms a save goes first, or the user would submit the form again.
-    if (followsChange(ctx)) queue.unshift(waiting)
+    if (wasRedirectedAfterChange(ctx)) queue.unshift(waiting)
     else queue.push(waiting)
     if (!isServing) void serveQueue()
     await waiting.promise

@@ -6,14 +6,14 @@ import {notFound, once, toClientNetwork} from '#lib'
 import {readBodyFields} from './http/body.ts'
 import type {RequestState} from './http/context.ts'
 import {Router} from './http/router.ts'
-import type {DefinePages} from './module-routes.ts'
+import type {PageRouteRegistrar} from './module-routes.ts'
 
 /** Pages under one path segment for anonymous visitors, who are not tracked. `label` is a message key. */
 export type Portal = {
   under: string
   label: string
   isOpen(deps: Deps): Promise<boolean>
-  read(): Promise<DefinePages>
+  read(): Promise<PageRouteRegistrar>
   /**
    * Looks up a public submission to this portal by the hash of its receipt code. If a visitor enters the code on the
    * wrong portal, that portal uses this lookup to send the visitor here.

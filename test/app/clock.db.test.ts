@@ -19,7 +19,7 @@ import {depsWithDatabase} from '../support/app.ts'
 import {createTestClient} from '../support/client.ts'
 import {freshDatabaseUrl, onceOf} from '../support/database.ts'
 import {tempFolder} from '../support/folder.ts'
-import {person} from '../support/people.ts'
+import {createTestPerson} from '../support/people.ts'
 import {insertOfficialFromForm} from '../support/personnel/official-form.ts'
 import {orderHeadingInput, orderLineInput} from '../support/personnel/orders.ts'
 import {treasuryOfficeName} from '../support/personnel/personnel-file.ts'
@@ -73,8 +73,8 @@ async function officeAtWork(t: ExecutionContext) {
   const deps = depsWithDatabase(db, {keys: readKeys(secretFile), today: dayIn(0)})
   const {id, units} = await insertExampleUnits(deps)
   const provinceId = units[0]?.provinceId ?? ''
-  const hr = await person(deps, {roles: ['hr-head'], unitId: provinceId})
-  const admin = await person(deps, {roles: ['administrator']})
+  const hr = await createTestPerson(deps, {roles: ['hr-head'], unitId: provinceId})
+  const admin = await createTestPerson(deps, {roles: ['administrator']})
   await db
     .updateTable('account')
     .set({passwordHash: await hashPassword(password)})

@@ -5,7 +5,7 @@ import type {Deps} from '#core'
 import {writeExample} from '#example'
 import {serve} from '../support/app.ts'
 import {onceOf} from '../support/database.ts'
-import {seeded} from '../support/example.ts'
+import {createSeededTestDeps} from '../support/example.ts'
 import {signedInClient} from '../support/people.ts'
 
 const dayOfAct = /^(approved|closed|decided|done|issued|ordered|published|received|sent|signed|submitted|worked)_on$/
@@ -29,7 +29,7 @@ onceOf(test)(
     for (const today of ['2026-10-01', '2027-08-28']) {
       // `writeExample` is wrapped in a new function, because `seeded` would otherwise reuse the example cached for the
       // default date.
-      const deps = await seeded(t, (empty) => writeExample(empty), {demo: true, today})
+      const deps = await createSeededTestDeps(t, (empty) => writeExample(empty), {demo: true, today})
       t.deepEqual(await columnsAfterToday(deps), [], today)
       const nobody = await serve(t, deps)
       for (const {account} of (await nobody.getJson('/demo/people')).json()) {

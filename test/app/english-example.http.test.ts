@@ -5,7 +5,7 @@ import {parseStoredSample} from '#modules/audit/fieldwork/paper/sample.ts'
 import {formatDay} from '#thai'
 import {listTours, tourStepPath} from '#web'
 import {serve} from '../support/app.ts'
-import {exampleProvince, seeded} from '../support/example.ts'
+import {createSeededTestDeps, exampleProvince} from '../support/example.ts'
 import {slow} from '../support/marks.ts'
 import {signedInClient} from '../support/people.ts'
 
@@ -22,7 +22,7 @@ function thaiPercent(html: string): number {
 
 async function englishDemo(t: ExecutionContext) {
   t.timeout(240_000)
-  const deps = await seeded(t, exampleProvince, {demo: true, demoLang: 'en'})
+  const deps = await createSeededTestDeps(t, exampleProvince, {demo: true, demoLang: 'en'})
   const nobody = await serve(t, deps)
   return {deps, as: (account: string) => signedInClient(deps, nobody, account)}
 }

@@ -1,13 +1,13 @@
 import test from 'ava'
 import {serve} from '../support/app.ts'
 import {onceOf} from '../support/database.ts'
-import {exampleProvince, seeded} from '../support/example.ts'
+import {createSeededTestDeps, exampleProvince} from '../support/example.ts'
 import {signedInClient} from '../support/people.ts'
 import {countQueries} from '../support/queries.ts'
 
 // Most users have no role, so one extra query for every user costs more than ten extra queries for auditors.
 onceOf(test)('the Today page of an official without a role runs at most nine queries', async (t) => {
-  const deps = await seeded(t, exampleProvince)
+  const deps = await createSeededTestDeps(t, exampleProvince)
   const queries = countQueries(deps)
   const nobody = await serve(t, deps)
   const official = await signedInClient(deps, nobody, 'official')

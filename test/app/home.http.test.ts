@@ -4,7 +4,7 @@ import type {Module} from '#core'
 import {settings} from '#services/settings'
 import type {ReadTasks, Task, TaskTone} from '#services/tasks'
 import {serve, testDeps} from '../support/app.ts'
-import {person} from '../support/people.ts'
+import {createTestPerson} from '../support/people.ts'
 import {setUpPersonnelOrderOffice} from '../support/personnel/hr-desk.ts'
 import {taskSourceForAllUsers} from '../support/tasks.ts'
 
@@ -24,7 +24,7 @@ test('the home page groups tasks into pending work, count tiles and links', asyn
     telling('two', async () => [task('breached', 1234, '/b'), task('neutral', null, '/way')]),
   ]
   const deps = await testDeps(t, {modules})
-  const {cookie} = await person(deps, {name: 'นางสาวมุกดา ใจดี', roles: ['hr-head']})
+  const {cookie} = await createTestPerson(deps, {name: 'นางสาวมุกดา ใจดี', roles: ['hr-head']})
   const client = (await serve(t, deps)).as(cookie)
   const page = (await client.getJson('/')).json()
   const hrefs = (list: {href: string}[]) => list.map(({href}) => href)
@@ -42,7 +42,7 @@ test('for backward compatibility, the home page’s JSON lists each task type un
   const keys = ['course.task', 'minutes.tile', 'minutes.remarkTile', 'personnel.first.units', 'health.first.key']
   const tasks = keys.map((key) => ({label: {key}, href: key}))
   const deps = await testDeps(t, {modules: [home, telling('one', async () => tasks)]})
-  const client = (await serve(t, deps)).as((await person(deps)).cookie)
+  const client = (await serve(t, deps)).as((await createTestPerson(deps)).cookie)
   const {awaits, days} = (await client.getJson('/')).json()
   t.like(
     awaits,
@@ -63,7 +63,7 @@ test('the home page shows the user’s roles with their units, and the configure
     },
   }
   const deps = await testDeps(t, {modules: [home, settings, units]})
-  const {cookie} = await person(deps, {roles: ['hr-officer'], unitId: '01ARZ3NDEKTSV4RRFFQ69G5FAV'})
+  const {cookie} = await createTestPerson(deps, {roles: ['hr-officer'], unitId: '01ARZ3NDEKTSV4RRFFQ69G5FAV'})
   const page = (await (await serve(t, deps)).as(cookie).getJson('/')).json()
   t.deepEqual(page.roles, [{role: 'เจ้าหน้าที่บริหารทรัพยากรบุคคล', place: 'สำนักงานคลังจังหวัดมุกดาหาร'}])
   t.is(page.office, 'สำนักงานจังหวัด')
@@ -78,7 +78,7 @@ test('if one module fails to load its tasks, the home page still shows the other
     telling('well', async () => [task('due', 1, '/d')]),
   ]
   const deps = await testDeps(t, {modules})
-  const {cookie} = await person(deps, {roles: ['hr-head']})
+  const {cookie} = await createTestPerson(deps, {roles: ['hr-head']})
   const page = (await (await serve(t, deps)).as(cookie).getJson('/')).json()
   t.true(page.incomplete)
   t.is(page.awaits.length, 1)
@@ -86,7 +86,7 @@ test('if one module fails to load its tasks, the home page still shows the other
 
 test('a user without a role is told whom to contact', async (t) => {
   const deps = await testDeps(t, {modules: [home]})
-  const {cookie} = await person(deps)
+  const {cookie} = await createTestPerson(deps)
   const client = (await serve(t, deps)).as(cookie)
   t.regex((await client.getJson('/')).json().lost, /โปรดติดต่อผู้ดูแลระบบ/)
   t.regex((await client.get('/')).text, /โปรดติดต่อผู้ดูแลระบบ/)

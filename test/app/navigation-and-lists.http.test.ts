@@ -2,13 +2,13 @@
 import test from 'ava'
 import {demoPeople} from '#example/people.ts'
 import {serve} from '../support/app.ts'
-import {exampleProvince, seeded} from '../support/example.ts'
+import {createSeededTestDeps, exampleProvince} from '../support/example.ts'
 import {signedInClient} from '../support/people.ts'
 import {buildSearchUrl, searchResultUrls} from '../support/services/search.ts'
 import {downloadWorkbookAsCsv} from '../support/traces.ts'
 
 test('an inbox that is empty for the user is left out of the menu', async (t) => {
-  const deps = await seeded(t, exampleProvince)
+  const deps = await createSeededTestDeps(t, exampleProvince)
   const nobody = await serve(t, deps, {countsTasks: true})
   const hasEntry = async (account: string, href: string) => {
     const {text} = await (await signedInClient(deps, nobody, account)).get('/account')
@@ -26,7 +26,7 @@ test('an inbox that is empty for the user is left out of the menu', async (t) =>
 })
 
 test('every account has three shortcuts', async (t) => {
-  const deps = await seeded(t, exampleProvince)
+  const deps = await createSeededTestDeps(t, exampleProvince)
   const nobody = await serve(t, deps)
   for (const account of [...demoPeople.map(({account}) => account), 'works-head', 'health-head', 'disaster-head']) {
     const client = await signedInClient(deps, nobody, account)
@@ -36,7 +36,7 @@ test('every account has three shortcuts', async (t) => {
 })
 
 test('a search for an audit body’s abbreviation returns its findings and suggests no similar names', async (t) => {
-  const deps = await seeded(t, exampleProvince)
+  const deps = await createSeededTestDeps(t, exampleProvince)
   const nobody = await serve(t, deps)
   const chief = await signedInClient(deps, nobody, 'chief-auditor')
   const only = {kind: 'findings'}
@@ -56,7 +56,7 @@ test('a search for an audit body’s abbreviation returns its findings and sugge
 })
 
 test('the export of resolutions applies the current search, and returns 404 to users who may not read resolutions', async (t) => {
-  const deps = await seeded(t, exampleProvince)
+  const deps = await createSeededTestDeps(t, exampleProvince)
   const nobody = await serve(t, deps)
   const secretary = await signedInClient(deps, nobody, 'secretary')
   for (const path of ['/resolutions', '/resolutions?q=สอดส่อง', '/resolutions/tasks']) {
@@ -75,14 +75,14 @@ test('the export of resolutions applies the current search, and returns 404 to u
 })
 
 test('when positions are counted by level, government employees’ positions are grouped under “no level” instead of “not recorded”', async (t) => {
-  const deps = await seeded(t, exampleProvince)
+  const deps = await createSeededTestDeps(t, exampleProvince)
   const head = await signedInClient(deps, await serve(t, deps), 'hr-head')
   const {counts} = (await head.getJson('/personnel/positions?is.kind=พนักงานราชการ&countBy=level')).json()
   t.like(counts.lines, {length: 1, 0: {label: 'ตำแหน่งพนักงานหรือลูกจ้าง (ไม่มีระดับแบบข้าราชการ)'}})
 })
 
 test('leave totals by agency state how many officials have incomplete figures', async (t) => {
-  const deps = await seeded(t, exampleProvince)
+  const deps = await createSeededTestDeps(t, exampleProvince)
   const head = await signedInClient(deps, await serve(t, deps), 'hr-head')
   const {sumHeadings, total} = (await head.getJson('/personnel/leave/officials?countBy=agency')).json().counts
   t.is(sumHeadings.at(-1), 'บันทึกยังไม่ครบ (คน)')
@@ -91,7 +91,7 @@ test('leave totals by agency state how many officials have incomplete figures', 
 })
 
 test('the list of findings links to the amounts that each agency still owes', async (t) => {
-  const deps = await seeded(t, exampleProvince)
+  const deps = await createSeededTestDeps(t, exampleProvince)
   const chief = await signedInClient(deps, await serve(t, deps), 'chief-auditor')
   const [, href = ''] = /<a href="([^"]+)">ดูยอดเงินค้างส่งคืน/.exec((await chief.get('/audit/findings')).text) ?? []
   t.is(href, '/audit/findings?countBy=agency')

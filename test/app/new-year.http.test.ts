@@ -1,9 +1,9 @@
 import test from 'ava'
 import type {FormModel} from '#web'
 import {type Client, serve} from '../support/app.ts'
-import {auditOffice} from '../support/audit/audit-office.ts'
+import {setUpAuditOffice} from '../support/audit/audit-office.ts'
 import {writeFixture} from '../support/audit/findings.ts'
-import {exampleProvince, seeded} from '../support/example.ts'
+import {createSeededTestDeps, exampleProvince} from '../support/example.ts'
 import {signedInClient} from '../support/people.ts'
 import {setUpAgreementResultsOffice} from '../support/performance/period-results.ts'
 import {prefilledValues} from '../support/personnel/official-form.ts'
@@ -22,7 +22,7 @@ for (const [today, year, isAnnounced, report] of [
   ['2028-01-01', 2571, false, 'open'],
 ] as const)
   test(`on ${today} the new-year checklist is for fiscal year ${year}, and shows each step only to those responsible`, async (t) => {
-    const {chief, auditor, staff} = await auditOffice(t, {today})
+    const {chief, auditor, staff} = await setUpAuditOffice(t, {today})
     t.is((await chief.client.getJson('/new-year')).json().year, year)
     t.is((await chief.client.get('/')).text.includes('href="/new-year"'), isAnnounced)
     t.like(await stepsOf(chief.client), {planApproval: {state: 'open'}, annualReport: {state: report}})
@@ -49,7 +49,7 @@ test('last year’s final reports stay open on the new-year checklist until they
 })
 
 test('three new-year forms draft the audit plan and all agreements, and every checklist link opens before and after', async (t) => {
-  const deps = await seeded(t, exampleProvince, {today: '2027-09-01'})
+  const deps = await createSeededTestDeps(t, exampleProvince, {today: '2027-09-01'})
   const nobody = await serve(t, deps)
   for (const [account, name, typed] of [
     ['chief-auditor', 'carryOver', {reason: 'ผู้ตรวจสอบไม่พอ'}],

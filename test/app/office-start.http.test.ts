@@ -9,7 +9,7 @@ import {insertTestCommittee} from '../support/committee/committees.ts'
 import {consoleCaller} from '../support/console.ts'
 import {setUpReferralOffice} from '../support/damrongtham/links.ts'
 import {setUpEmptyInstallation, yasothonSetupInput} from '../support/new-office.ts'
-import {person} from '../support/people.ts'
+import {createTestPerson} from '../support/people.ts'
 import {seedTestUnits} from '../support/personnel/units.ts'
 import {countQueries} from '../support/queries.ts'
 import {readOpenAlertTexts} from '../support/services/alerts.ts'
@@ -83,7 +83,7 @@ test('a disabled module loses its menu, pages, permissions and rules in every pr
   const {deps, admin, start, province} = await officeWithUnits(t)
   const committee = await insertTestCommittee(deps, province)
   const other = await serve(t, depsWithDatabase(deps.db, {keys: deps.keys}))
-  const {cookie, caller} = await person(deps, {roles: ['committee-secretary'], unitId: province})
+  const {cookie, caller} = await createTestPerson(deps, {roles: ['committee-secretary'], unitId: province})
   const secretary = other.as(cookie)
   const seen = async () => {
     await runJobs(deps)
@@ -171,7 +171,7 @@ test('oversight officers are alerted when the administrator later disables a mod
   const later = depsWithDatabase(deps.db, {today: '2027-01-16', keys: deps.keys})
   const client = await serve(t, later)
   const signedIn = async (role: Role, unitId: string | null) =>
-    client.as((await person(later, {roles: [role], unitId})).cookie)
+    client.as((await createTestPerson(later, {roles: [role], unitId})).cookie)
   const hr = await signedIn('hr-head', await findRootUnitId(deps.db))
   t.deepEqual(await readOpenAlertTexts(hr), [])
   const version = String((await admin.getJson('/start')).json().form.version)

@@ -2,7 +2,7 @@
 import test from 'ava'
 import type {Client} from '../support/app.ts'
 import {setUpEmptyInstallation} from '../support/new-office.ts'
-import {person} from '../support/people.ts'
+import {createTestPerson} from '../support/people.ts'
 import {insertTestOfficial} from '../support/personnel/officials.ts'
 
 type Step = {place: number; href: string; isDone: boolean}
@@ -56,7 +56,7 @@ test('the role assignment form suggests the role’s usual scope, and asks for c
   await start()
   const {named} = await addUnits()
   const [province, group] = [named('จังหวัดยโสธร').id, named('กลุ่มงานควบคุมโรคติดต่อ').id]
-  const {accountId} = await person(deps, {officialId: await insertTestOfficial(deps, group)})
+  const {accountId} = await createTestPerson(deps, {officialId: await insertTestOfficial(deps, group)})
   const fillsAt = async (path: string) => JSON.parse((await admin.getJson(path)).json().form.fields.role.fills)
   t.like(await fillsAt(`/accounts/${accountId}/grants/new`), {
     'chief-auditor': {unitId: province},

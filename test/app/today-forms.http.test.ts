@@ -1,6 +1,6 @@
 import test from 'ava'
 import {serve} from '../support/app.ts'
-import {exampleProvince, seeded} from '../support/example.ts'
+import {createSeededTestDeps, exampleProvince} from '../support/example.ts'
 import {signedInClient} from '../support/people.ts'
 import {findTodayTaskLinkingTo} from '../support/tasks.ts'
 
@@ -16,7 +16,7 @@ const expected = {
 }
 
 test('a row on Today links to the form of its record, and a row that counts many records links to their list', async (t) => {
-  const deps = await seeded(t, exampleProvince)
+  const deps = await createSeededTestDeps(t, exampleProvince)
   const nobody = await serve(t, deps)
   async function addressesOf(account: string): Promise<string[]> {
     const {queue, later} = (await (await signedInClient(deps, nobody, account)).getJson('/')).json()
@@ -42,7 +42,7 @@ test('a row on Today links to the form of its record, and a row that counts many
 })
 
 test('Today names each role and password reset that waits for confirmation, and opens it', async (t) => {
-  const deps = await seeded(t, exampleProvince)
+  const deps = await createSeededTestDeps(t, exampleProvince)
   const nobody = await serve(t, deps)
   const admin = await signedInClient(deps, nobody, 'admin')
   const governor = await signedInClient(deps, nobody, 'governor')

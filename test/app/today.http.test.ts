@@ -7,8 +7,8 @@ import {getRoleScopeKind} from '#services/accounts'
 import {audienceWithPermission, defineTaskSource, type Task} from '#services/tasks'
 import {listPage, type NavEntry, redirectAfterChange, show, translatorFor} from '#web'
 import {serve, testDeps} from '../support/app.ts'
-import {exampleProvince, seeded} from '../support/example.ts'
-import {person, signedInClient} from '../support/people.ts'
+import {createSeededTestDeps, exampleProvince} from '../support/example.ts'
+import {createTestPerson, signedInClient} from '../support/people.ts'
 import {seedTestUnits} from '../support/personnel/units.ts'
 import {taskSourceForAllUsers} from '../support/tasks.ts'
 
@@ -45,7 +45,7 @@ const moduleWith = (own: Partial<Module>, change = () => {}): Module => ({
 async function opened(t: ExecutionContext, ...modules: Module[]) {
   const deps = await testDeps(t, {modules: [home, ...modules]})
   const nobody = await serve(t, deps, {countsTasks: true})
-  const somebody = async () => nobody.as((await person(deps)).cookie)
+  const somebody = async () => nobody.as((await createTestPerson(deps)).cookie)
   return {client: await somebody(), somebody}
 }
 
@@ -255,7 +255,7 @@ test('a task source is not called for a user who lacks its permission', async (t
 })
 
 test('Today lists the documents awaiting the governor’s signature by title, but hides a secret document’s title', async (t) => {
-  const deps = await seeded(t, exampleProvince)
+  const deps = await createSeededTestDeps(t, exampleProvince)
   const nobody = await serve(t, deps)
   const {toSign, queues} = (await (await signedInClient(deps, nobody, 'governor')).getJson('/')).json()
   const names = toSign.rows.map((row: {label: string}) => row.label)
@@ -267,7 +267,7 @@ test('Today lists the documents awaiting the governor’s signature by title, bu
 })
 
 test('every shortcut, queue row and record-from-paper link opens for the user to whom it is shown', async (t) => {
-  const deps = await seeded(t, exampleProvince)
+  const deps = await createSeededTestDeps(t, exampleProvince)
   const nobody = await serve(t, deps)
   const wrong: string[] = []
   const papers = new Map<string, string[]>()
@@ -292,7 +292,7 @@ test('every shortcut, queue row and record-from-paper link opens for the user to
 })
 
 test('every menu entry of every demo user opens and is then marked as current', async (t) => {
-  const deps = await seeded(t, exampleProvince)
+  const deps = await createSeededTestDeps(t, exampleProvince)
   const nobody = await serve(t, deps)
   const wrong: string[] = []
   for (const {account} of demoPeople) {
@@ -308,7 +308,7 @@ test('every menu entry of every demo user opens and is then marked as current', 
 
 test('a page without a menu entry marks Today as current, and the account, jobs and search pages mark no entry', async (t) => {
   const deps = await testDeps(t)
-  const client = (await serve(t, deps)).as((await person(deps)).cookie)
+  const client = (await serve(t, deps)).as((await createTestPerson(deps)).cookie)
   const marked = async (path: string) =>
     /rail-link" href="([^"]*)" aria-current/.exec((await client.get(path)).text)?.[1]
   t.is(await marked('/decisions/proposed'), '/')
@@ -319,8 +319,8 @@ test('a page without a menu entry marks Today as current, and the account, jobs 
 test('in an office without any records, every menu entry of every role opens', async (t) => {
   const deps = await testDeps(t)
   const nobody = await serve(t, deps)
-  const refused = async (who: Parameters<typeof person>[1]) => {
-    const client = nobody.as((await person(deps, who)).cookie)
+  const refused = async (who: Parameters<typeof createTestPerson>[1]) => {
+    const client = nobody.as((await createTestPerson(deps, who)).cookie)
     const found: string[] = []
     for (const href of railOf((await client.get('/')).text))
       if ((await client.get(href)).status >= 400) found.push(`${who?.roles} ${href}`)
@@ -336,7 +336,7 @@ test('in an office without any records, every menu entry of every role opens', a
 })
 
 test('a member’s first shortcut opens the next agenda, and an agency is told that no audit is announced', async (t) => {
-  const deps = await seeded(t, exampleProvince)
+  const deps = await createSeededTestDeps(t, exampleProvince)
   const client = await serve(t, deps)
   const read = async (account: string, path: string) =>
     (await (await signedInClient(deps, client, account)).getJson(path)).json()

@@ -1,8 +1,8 @@
 import test, {type ExecutionContext} from 'ava'
 import {type Client, serve, testDeps} from '../support/app.ts'
-import {exampleProvince, seeded} from '../support/example.ts'
+import {createSeededTestDeps, exampleProvince} from '../support/example.ts'
 import {htmlProblems} from '../support/html.ts'
-import {person, signedInClient} from '../support/people.ts'
+import {createTestPerson, signedInClient} from '../support/people.ts'
 
 type Card = {account: string; start: string; steps: string[]}
 
@@ -10,7 +10,7 @@ const bar = /<aside class="tour".*?<\/aside>/s
 
 async function demo(t: ExecutionContext) {
   t.timeout(240_000)
-  const deps = await seeded(t, exampleProvince, {demo: true})
+  const deps = await createSeededTestDeps(t, exampleProvince, {demo: true})
   const nobody = await serve(t, deps)
   return {deps, nobody, as: (account: string) => signedInClient(deps, nobody, account)}
 }
@@ -74,7 +74,7 @@ test('a tour ends on request, or when the visitor switches to another account', 
 
 test('outside the demo there is no tour', async (t) => {
   const deps = await testDeps(t)
-  const {cookie} = await person(deps)
+  const {cookie} = await createTestPerson(deps)
   const {id} = await deps.db.selectFrom('session').select('id').executeTakeFirstOrThrow()
   const client = (await serve(t, deps)).as(`${cookie}; mukda_tour=${id}.member.1`)
   t.is((await client.get('/demo/tours/member/1')).status, 404)

@@ -14,7 +14,7 @@ import {createTestClient} from '../support/client.ts'
 import {freshDatabaseUrl, onServer} from '../support/database.ts'
 import {tempFolder} from '../support/folder.ts'
 import {quick} from '../support/marks.ts'
-import {person} from '../support/people.ts'
+import {createTestPerson} from '../support/people.ts'
 
 quick(test)('PROCESSES defaults to 1, and a higher value requires a database server', (t) => {
   const DATABASE_URL = 'mysql://127.0.0.1/mukda'
@@ -53,8 +53,8 @@ onServer(test)(
     }).listen(0, '127.0.0.1')
     t.teardown(() => void server.close())
     await once(server, 'listening')
-    let {cookie} = await person(deps)
-    while (crc32(cookie.split('=')[1] ?? '') % 2) ({cookie} = await person(deps))
+    let {cookie} = await createTestPerson(deps)
+    while (crc32(cookie.split('=')[1] ?? '') % 2) ({cookie} = await createTestPerson(deps))
     const client = createTestClient(`http://127.0.0.1:${(server.address() as AddressInfo).port}`, new Agent(), cookie)
 
     workers.start()

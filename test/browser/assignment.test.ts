@@ -1,5 +1,5 @@
 import test from 'ava'
-import {resolutionTaskInput, setUpMeetingWithResolution, treasury} from '../support/committee/assignments.ts'
+import {resolutionTaskInput, setUpMeetingWithResolution, treasuryOfficeName} from '../support/committee/assignments.ts'
 import {sampleFileBytes} from '../support/services/files.ts'
 import {setUpBrowserApp} from './support.ts'
 
@@ -14,7 +14,7 @@ test.serial(
     await desk.goto(`${url}${item}`)
     await desk.getByRole('link', {name: 'มอบหมายงานตามมติ'}).click()
     await desk.getByLabel('งานที่มอบหมาย').fill(resolutionTaskInput.what)
-    await desk.getByLabel('ผู้รับผิดชอบ').fill(treasury)
+    await desk.getByLabel('ผู้รับผิดชอบ').fill(treasuryOfficeName)
     await desk.getByRole('textbox', {name: /ภายในวันที่/}).fill(resolutionTaskInput.dueOn)
     await desk.getByRole('button', {name: 'มอบหมาย'}).click()
     await desk.getByRole('link', {name: resolutionTaskInput.what}).click()

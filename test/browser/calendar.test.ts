@@ -1,5 +1,5 @@
 import test from 'ava'
-import {committeesDemo} from '#example/committee/committee.ts'
+import {seedDemoCommittees} from '#example/committee/committee.ts'
 import {seedProvince} from '#example/province.ts'
 import {parseCalendarEntries} from '../support/services/calendars.ts'
 import {setUpBrowserApp} from './support.ts'
@@ -7,7 +7,7 @@ import {setUpBrowserApp} from './support.ts'
 const house = setUpBrowserApp({
   async seed(deps) {
     await seedProvince(deps)
-    await committeesDemo(deps)
+    await seedDemoCommittees(deps)
   },
 })
 

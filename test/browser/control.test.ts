@@ -2,7 +2,7 @@ import test from 'ava'
 import type {Page} from 'playwright-core'
 import type {Role} from '#core'
 import {agencyNames} from '../support/control/control.ts'
-import {person} from '../support/people.ts'
+import {createTestPerson} from '../support/people.ts'
 import {insertExampleUnits, type Province} from '../support/personnel/province.ts'
 import {findAxeViolations, findHorizontalOverflow} from './checks.ts'
 import {setUpBrowserApp} from './support.ts'
@@ -26,7 +26,7 @@ test.serial(
   async (t) => {
     const {deps, holding, url} = house()
     async function as(role: Role, name: string, unit = 'จังหวัดมุกดาหาร', width = 1280) {
-      const {cookie} = await person(deps, {roles: [role], unitId: units.id(unit), name})
+      const {cookie} = await createTestPerson(deps, {roles: [role], unitId: units.id(unit), name})
       return holding(cookie, {viewport: {width, height: 800}})
     }
     const secretary = await as('control-secretary', 'นางเลขา นุการ')

@@ -1,6 +1,6 @@
 import test from 'ava'
 import type {Page} from 'playwright-core'
-import {agendaItemInput, meetingCalledForToday, postAcceptedForm} from '../support/committee/meetings.ts'
+import {agendaItemInput, postAcceptedForm, setUpMeetingForToday} from '../support/committee/meetings.ts'
 import {setUpBrowserApp} from './support.ts'
 
 const house = setUpBrowserApp({seed: async () => undefined})
@@ -17,7 +17,7 @@ test.serial(
   'a motion is voted down, the record is corrected afterwards, and the next meeting confirms the minutes',
   async (t) => {
     const motion = {title: 'ลงโทษทางวินัย', proposal: 'ลงโทษปลดออกจากราชการ'}
-    const office = await meetingCalledForToday(t, {items: [agendaItemInput(motion)]})
+    const office = await setUpMeetingForToday(t, {items: [agendaItemInput(motion)]})
     const {secretary, members, meeting, committeeId} = office
     await postAcceptedForm(t, secretary, `${meeting}/opening`)
     const page = await house().holding(secretary.cookie ?? '')

@@ -1,6 +1,6 @@
 import test from 'ava'
 import {runJobs} from '#services/jobs'
-import {person} from '../support/people.ts'
+import {createTestPerson} from '../support/people.ts'
 import {recordedOrderInput} from '../support/personnel/hr-desk.ts'
 import {insertOfficialFromForm} from '../support/personnel/official-form.ts'
 import {seedTestUnits} from '../support/personnel/units.ts'
@@ -13,7 +13,7 @@ const house = setUpBrowserApp({
   async seed(deps) {
     const {named} = await seedTestUnits(deps)
     await insertOfficialFromForm(deps, 1, named('สำนักงานคลังจังหวัดมุกดาหาร').id)
-    cookie = (await person(deps, {roles: ['hr-head'], unitId: named('จังหวัดมุกดาหาร').id})).cookie
+    cookie = (await createTestPerson(deps, {roles: ['hr-head'], unitId: named('จังหวัดมุกดาหาร').id})).cookie
   },
 })
 

@@ -1,7 +1,7 @@
 import test from 'ava'
 import type {Page} from 'playwright-core'
 import {runJobs} from '#services/jobs'
-import {person} from '../support/people.ts'
+import {createTestPerson} from '../support/people.ts'
 import {insertTestLeave} from '../support/personnel/leave.ts'
 import {insertTestOfficial} from '../support/personnel/officials.ts'
 import {seedTestUnits} from '../support/personnel/units.ts'
@@ -24,7 +24,7 @@ const house = setUpBrowserApp({
     await insertTestOfficial(deps, unitId, {firstName: 'วิชัย', ...governor})
     await insertTestOfficial(deps, named(office).id, {firstName: 'ขยัน', salary: 2_800_000})
     colleagueId = await insertTestOfficial(deps, named(office).id, {firstName: 'ลาบ่อย', salary: 2_000_000})
-    cookie = (await person(deps, {roles: ['hr-head'], unitId})).cookie
+    cookie = (await createTestPerson(deps, {roles: ['hr-head'], unitId})).cookie
   },
 })
 

@@ -4,7 +4,7 @@ import {loadPetitioner} from '#modules/damrongtham/matter/matter.store.ts'
 import {sessionCookie} from '#services/accounts'
 import {hashReceiptCode} from '#services/portal'
 import type {Client} from '../support/app.ts'
-import {centreOffice} from '../support/damrongtham/centre.ts'
+import {setUpDamrongthamCentre} from '../support/damrongtham/centre.ts'
 import {getSharedBrowser} from './browser.ts'
 
 const entry = '/damrongtham/matters/new'
@@ -39,7 +39,7 @@ const leftOn = (page: Page) =>
 test.serial(
   'a typical matter can be entered by keyboard alone, and similar earlier matters appear while typing',
   async (t) => {
-    const {officer, matter, deps} = await centreOffice(t)
+    const {officer, matter, deps} = await setUpDamrongthamCentre(t)
     await matter()
     await matter({title: 'หนี้นอกระบบ', what: 'เจ้าหนี้ข่มขู่ทุกวัน', topic: 'หนี้สิน'}, null)
     const {page, faults} = await deviceOf(t, officer, 1280)
@@ -81,7 +81,7 @@ test.serial(
 test.serial(
   'matters entered offline are uploaded days later, each exactly once, with their original date and receipt code',
   async (t) => {
-    const {officer, head, deps} = await centreOffice(t)
+    const {officer, head, deps} = await setUpDamrongthamCentre(t)
     const {context, page, signIn, faults} = await deviceOf(t, officer, 375)
     await page.goto(entry)
     await page.locator('#offline-ready').waitFor()
@@ -149,7 +149,7 @@ test.serial(
 test.serial(
   'a date of receipt a year in the past causes a warning, and is accepted when submitted again',
   async (t) => {
-    const {officer} = await centreOffice(t)
+    const {officer} = await setUpDamrongthamCentre(t)
     const {page, faults} = await deviceOf(t, officer, 375)
     await page.goto(entry)
     await page.fill('[name=what]', 'สะพานขาด')

@@ -3,8 +3,8 @@ import {sessionCookie} from '#services/accounts'
 import {literalMessage} from '#services/briefing'
 import {briefingSections} from '#services/briefing/briefing.ts'
 import type {Client} from '../support/app.ts'
-import {meetingCalledForToday} from '../support/committee/meetings.ts'
-import {person} from '../support/people.ts'
+import {setUpMeetingForToday} from '../support/committee/meetings.ts'
+import {createTestPerson} from '../support/people.ts'
 import {setConfirmedEmail, startTestMailServer} from '../support/services/smtp.ts'
 import {getSharedBrowser} from './browser.ts'
 
@@ -18,7 +18,7 @@ async function pageOf(t: ExecutionContext, {url, cookie}: Client) {
 test.serial(
   'the secretary emails a meeting notice and learns of a rejected address; a full Monday briefing prints on one sheet',
   async (t) => {
-    const {deps, secretary, meeting, members, unitId} = await meetingCalledForToday(t, {there: 0})
+    const {deps, secretary, meeting, members, unitId} = await setUpMeetingForToday(t, {there: 0})
     const smtp = await startTestMailServer(t, deps)
     smtp.refuse.set('typo@example.go.th', 550)
     await setConfirmedEmail(deps, members[0]?.accountId ?? '', 'chair@example.go.th')
@@ -33,7 +33,7 @@ test.serial(
     await page.getByRole('link', {name: 'ส่งหนังสืออีกครั้ง เนื่องจากครั้งก่อนส่งไม่สำเร็จ'}).click()
     t.regex(await page.locator('#dispatch').innerText(), /ส่งฉบับนี้แล้ว 1 ราย[\s\S]*ไม่รับที่อยู่นี้/)
 
-    const governor = await pageOf(t, secretary.as((await person(deps, {roles: ['governor'], unitId})).cookie))
+    const governor = await pageOf(t, secretary.as((await createTestPerson(deps, {roles: ['governor'], unitId})).cookie))
     const {modules} = deps
     for (const text of ['สั้น', 'รายงานผลการตรวจสอบ '.repeat(40)]) {
       const lines = Array(99).fill({text: literalMessage(text), note: literalMessage('28 เม.ย. 2570'), href: '/'})

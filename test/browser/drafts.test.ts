@@ -1,7 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import type {Page} from 'playwright-core'
 import {createPasswordAccount, testAccountPassword} from '../services/accounts/office.ts'
-import {meetingCalledForToday, postAcceptedForm} from '../support/committee/meetings.ts'
+import {postAcceptedForm, setUpMeetingForToday} from '../support/committee/meetings.ts'
 import {sampleFileBytes} from '../support/services/files.ts'
 import {setUpBrowserApp} from './support.ts'
 
@@ -9,7 +9,7 @@ const house = setUpBrowserApp({seed: async () => undefined})
 
 /** Signs a committee secretary in with a password, and opens the meeting page that `path` selects. */
 async function secretaryAt(t: ExecutionContext, path: (urls: {meeting: string; item: string}) => string) {
-  const {deps, unitId, secretary, meeting, items} = await meetingCalledForToday(t)
+  const {deps, unitId, secretary, meeting, items} = await setUpMeetingForToday(t)
   const item = items[0] ?? ''
   for (const name of ['somsri', 'mana']) await createPasswordAccount(deps, name, ['committee-secretary'], unitId)
   const page = await house().visitor({refusals: 'expected'})

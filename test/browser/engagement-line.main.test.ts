@@ -1,6 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
 import type {Page} from 'playwright-core'
-import {idFromPath, postAccepted} from '../support/audit/audit-plans.ts'
+import {idFromPath, postAndAssertAccepted} from '../support/audit/audit-plans.ts'
 import {setUpApprovedPlan} from '../support/audit/engagements.ts'
 import {setUpBrowserApp} from './support.ts'
 import {confirmAction, fillAndSubmit, followLinkTo} from './typing.ts'
@@ -91,7 +91,7 @@ test.serial(
     await fillAndSubmit(auditor, {scope: 'ปีงบประมาณ 2570', criteria: 'ระเบียบพัสดุ', risks: 'ซื้อซ้ำ'})
     await followLinkTo(auditor, '/objectives/new')
     await fillAndSubmit(auditor, {objective: 'ให้มั่นใจว่าตรวจรับครบถ้วน'})
-    await postAccepted(t, office.chief, '/audit/schedule/slots', {
+    await postAndAssertAccepted(t, office.chief, '/audit/schedule/slots', {
       what: `engagement.${idFromPath(engagement)}`,
       officialId: office.auditors[0] ?? '',
       fromDay: '8/11/2570',

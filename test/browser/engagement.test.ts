@@ -1,5 +1,5 @@
 import test from 'ava'
-import {engagementLifecycleStages, engagementOffice} from '../support/audit/engagement-walk.ts'
+import {engagementLifecycleStages, setUpEngagementWithUsers} from '../support/audit/engagement-walk.ts'
 import {markUnseenElements} from '../support/html.ts'
 import {findAxeViolations, findHorizontalOverflow} from './checks.ts'
 import {setUpBrowserApp} from './support.ts'
@@ -9,7 +9,7 @@ const house = setUpBrowserApp({seed: async () => undefined})
 test.serial(
   'in every status, the engagement, finding and auditee pages fit a phone and have no accessibility violations',
   async (t) => {
-    const office = await engagementOffice(t)
+    const office = await setUpEngagementWithUsers(t)
     const {people, engagement, made} = office
     const visit = {viewport: {width: 375, height: 760}}
     const chief = await house().holding(people.chief.cookie, visit)

@@ -1,13 +1,13 @@
 import test from 'ava'
 import {sessionCookie} from '#services/accounts'
-import {centreOffice} from '../support/damrongtham/centre.ts'
+import {setUpDamrongthamCentre} from '../support/damrongtham/centre.ts'
 import {sampleFileBytes} from '../support/services/files.ts'
 import {getSharedBrowser} from './browser.ts'
 import {findHorizontalOverflow} from './checks.ts'
 import {openActionsMenu, openTab, pictureSize} from './user-actions.ts'
 
 test('on a phone an officer records a site visit with its GPS position, and the result of a mobile service day', async (t) => {
-  const {officer, matter} = await centreOffice(t)
+  const {officer, matter} = await setUpDamrongthamCentre(t)
   const {url, cookie} = officer
   const context = await (await getSharedBrowser()).newContext({
     baseURL: url,

@@ -1,5 +1,5 @@
 import test from 'ava'
-import {person} from '../support/people.ts'
+import {createTestPerson} from '../support/people.ts'
 import {findPageProblems} from './screen-checks.ts'
 import {setUpBrowserApp} from './support.ts'
 import {pictureSize} from './user-actions.ts'
@@ -10,8 +10,8 @@ test.serial(
   'the help link opens the form’s guide in a new tab, and the form accepts a role as the guide spells it',
   async (t) => {
     const {deps, holding} = house()
-    const page = await holding((await person(deps, {roles: ['administrator']})).cookie)
-    await page.goto(`/accounts/${(await person(deps)).accountId}/grants/new`)
+    const page = await holding((await createTestPerson(deps, {roles: ['administrator']})).cookie)
+    await page.goto(`/accounts/${(await createTestPerson(deps)).accountId}/grants/new`)
     await page.getByRole('combobox', {name: 'บทบาท'}).fill('ผู้ว่าราชการจังหวัด')
     const [help] = await Promise.all([page.waitForEvent('popup'), page.getByRole('link', {name: 'วิธีใช้หน้านี้'}).click()])
     await help.getByRole('heading', {name: /สร้างบัญชี/}).waitFor()

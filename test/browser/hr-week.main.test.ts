@@ -5,7 +5,7 @@ import {positionImportFields, positionImportHeadings} from '#modules/personnel/p
 import {runJobs, scheduleJob} from '#services/jobs'
 import type {Day} from '#thai'
 import {readWordXml} from '../support/formats/word.ts'
-import {person} from '../support/people.ts'
+import {createTestPerson} from '../support/people.ts'
 import {insertTestOfficial} from '../support/personnel/officials.ts'
 import {seedTestUnits} from '../support/personnel/units.ts'
 import {setUpBrowserApp} from './support.ts'
@@ -33,8 +33,8 @@ const house = setUpBrowserApp({
       ids[firstName] = await insertTestOfficial(deps, unit, {firstName, birthDate, enteredOn: '1992-10-01'})
     for (const firstName of ['มานะ', 'มานี', 'ปิติ', 'ชูใจ', 'วีระ'])
       ids[firstName] = await insertTestOfficial(deps, unit, {firstName})
-    const staff = async (who: string, name: string, input: Parameters<typeof person>[1]) => {
-      cookies[who] = (await person(deps, {unitId: province, name, ...input})).cookie
+    const staff = async (who: string, name: string, input: Parameters<typeof createTestPerson>[1]) => {
+      cookies[who] = (await createTestPerson(deps, {unitId: province, name, ...input})).cookie
     }
     await staff('hr', 'นางสาวสุดา ทะเบียนดี', {roles: ['hr-head']})
     await staff('governor', 'นายผู้ว่า ราชการดี', {roles: ['governor']})

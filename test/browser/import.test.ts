@@ -9,7 +9,7 @@ import {
   writeThirdPartyWorkbook,
 } from '../support/formats/table-forms.ts'
 import {htmlProblems} from '../support/html.ts'
-import {person as account} from '../support/people.ts'
+import {createTestPerson} from '../support/people.ts'
 import {buildPersonnelWorkbook, personnelWorkbookRow} from '../support/personnel/personnel-file.ts'
 import {insertExampleUnits} from '../support/personnel/province.ts'
 import {findAxeViolations, findHorizontalOverflow} from './checks.ts'
@@ -22,7 +22,11 @@ let cookie = ''
 const house = setUpBrowserApp({
   async seed(deps) {
     const {units} = await insertExampleUnits(deps)
-    const officer = await account(deps, {roles: ['hr-officer'], unitId: units[0]?.id, name: 'นางสาวสุดา ทะเบียนดี'})
+    const officer = await createTestPerson(deps, {
+      roles: ['hr-officer'],
+      unitId: units[0]?.id,
+      name: 'นางสาวสุดา ทะเบียนดี',
+    })
     cookie = officer.cookie
   },
 })

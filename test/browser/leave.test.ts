@@ -1,5 +1,5 @@
 import test from 'ava'
-import {person} from '../support/people.ts'
+import {createTestPerson} from '../support/people.ts'
 import {insertTestOfficial} from '../support/personnel/officials.ts'
 import {seedTestUnits} from '../support/personnel/units.ts'
 import {findHorizontalOverflow} from './checks.ts'
@@ -12,8 +12,8 @@ const house = setUpBrowserApp({
   async seed(deps) {
     const unitId = (await seedTestUnits(deps)).named('สำนักงานคลังจังหวัดมุกดาหาร').id
     cookies = {
-      official: (await person(deps, {officialId: await insertTestOfficial(deps, unitId)})).cookie,
-      head: (await person(deps, {roles: ['unit-head'], unitId, name: 'นางคลัง จังหวัด'})).cookie,
+      official: (await createTestPerson(deps, {officialId: await insertTestOfficial(deps, unitId)})).cookie,
+      head: (await createTestPerson(deps, {roles: ['unit-head'], unitId, name: 'นางคลัง จังหวัด'})).cookie,
     }
   },
 })

@@ -1,5 +1,5 @@
 import test from 'ava'
-import {person} from '../support/people.ts'
+import {createTestPerson} from '../support/people.ts'
 import {insertOfficialFromForm} from '../support/personnel/official-form.ts'
 import {fakeNationalId, treasuryOfficeName} from '../support/personnel/personnel-file.ts'
 import {seedTestUnits} from '../support/personnel/units.ts'
@@ -10,7 +10,7 @@ const house = setUpBrowserApp({
   async seed(deps) {
     const {named} = await seedTestUnits(deps)
     await insertOfficialFromForm(deps, 1, named(treasuryOfficeName).id)
-    cookie = (await person(deps, {roles: ['hr-officer'], unitId: named('จังหวัดมุกดาหาร').id})).cookie
+    cookie = (await createTestPerson(deps, {roles: ['hr-officer'], unitId: named('จังหวัดมุกดาหาร').id})).cookie
   },
 })
 

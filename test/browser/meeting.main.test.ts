@@ -1,13 +1,13 @@
 import test, {type ExecutionContext} from 'ava'
 import type {Page} from 'playwright-core'
-import {committeesDemo} from '#example/committee/committee.ts'
+import {seedDemoCommittees} from '#example/committee/committee.ts'
 import {seedProvince} from '#example/province.ts'
 import {setUpBrowserApp} from './support.ts'
 
 const house = setUpBrowserApp({
   async seed(deps) {
     await seedProvince(deps)
-    await committeesDemo(deps)
+    await seedDemoCommittees(deps)
   },
 })
 

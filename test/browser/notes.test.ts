@@ -1,6 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
 import type {Page} from 'playwright-core'
-import {agendaItemInput, meetingCalledForToday, postAcceptedForm} from '../support/committee/meetings.ts'
+import {agendaItemInput, postAcceptedForm, setUpMeetingForToday} from '../support/committee/meetings.ts'
 import {setUpBrowserApp} from './support.ts'
 
 const house = setUpBrowserApp({seed: async () => undefined})
@@ -10,7 +10,7 @@ const house = setUpBrowserApp({seed: async () => undefined})
  * item's saved discussion notes.
  */
 async function roomOfTwo(t: ExecutionContext) {
-  const {secretary, meeting, items} = await meetingCalledForToday(t, {
+  const {secretary, meeting, items} = await setUpMeetingForToday(t, {
     items: [agendaItemInput(), agendaItemInput({title: 'เรื่องที่สอง', secrecy: 'secret'})],
   })
   const [first = '', second = ''] = items

@@ -1,6 +1,6 @@
 import test from 'ava'
 import {hashPassword} from '#services/accounts/password/password.ts'
-import {postAccepted} from '../support/audit/audit-plans.ts'
+import {postAndAssertAccepted} from '../support/audit/audit-plans.ts'
 import {setUpAuditedAgency} from '../support/audit/follow-up.ts'
 import {sampleFileBytes} from '../support/services/files.ts'
 import {enableTestEmailNotifications, testEmailAddress} from '../support/services/notices.ts'
@@ -14,7 +14,11 @@ test.serial(
     const known = {accountName: 'contact', passwordHash: await hashPassword(password)}
     await deps.db.updateTable('account').set(known).where('id', '=', contact.accountId).execute()
     const {soon} = await enableTestEmailNotifications(t, deps, contact.client.url)
-    await postAccepted(t, auditor, `${path}/requests`, {what: 'ทะเบียนคุมเงิน', askedOn: '15/1/2570', dueOn: '29/1/2570'})
+    await postAndAssertAccepted(t, auditor, `${path}/requests`, {
+      what: 'ทะเบียนคุมเงิน',
+      askedOn: '15/1/2570',
+      dueOn: '29/1/2570',
+    })
     const mail = (await soon()).find(({rcpt}) => rcpt === testEmailAddress(contact.accountId))
     t.is(mail?.subject, 'มุกดา: ส่งเอกสารให้ผู้ตรวจสอบภายใน · วันที่ 29 ม.ค. 2570')
     const [link = '', choices = ''] = mail?.links ?? []
@@ -41,7 +45,11 @@ test.serial(
     await page.check('[name=asked][value=day]')
     await submit()
     await page.getByText('บันทึกการตั้งค่าการแจ้งเตือนแล้ว').waitFor()
-    await postAccepted(t, auditor, `${path}/requests`, {what: 'ใบสำคัญ', askedOn: '15/1/2570', dueOn: '29/1/2570'})
+    await postAndAssertAccepted(t, auditor, `${path}/requests`, {
+      what: 'ใบสำคัญ',
+      askedOn: '15/1/2570',
+      dueOn: '29/1/2570',
+    })
     t.false((await soon()).some(({rcpt}) => rcpt === testEmailAddress(contact.accountId)))
   },
 )

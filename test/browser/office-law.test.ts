@@ -1,10 +1,10 @@
 import test from 'ava'
 import type {Page} from 'playwright-core'
 import {runComplianceCheck} from '#modules/compliance'
-import {makeForecast} from '#modules/compliance/forecast/make-forecast.ts'
+import {ensureBreachForecastStored} from '#modules/compliance/forecast/make-forecast.ts'
 import {runJobs} from '#services/jobs'
 import {changeOfficial, depsWithToday} from '../modules/compliance/support.ts'
-import {person} from '../support/people.ts'
+import {createTestPerson} from '../support/people.ts'
 import {insertTestOfficial} from '../support/personnel/officials.ts'
 import {seedTestUnits} from '../support/personnel/units.ts'
 import {sampleFileBytes} from '../support/services/files.ts'
@@ -24,13 +24,13 @@ const house = setUpBrowserApp({
     const onProbation = await insertTestOfficial(deps, office, {firstName: 'ทดลอง'})
     await changeOfficial(deps, onProbation, {onProbationSince: '2026-08-01', probationEvaluations: 1})
     cookies = {
-      head: (await person(deps, {roles: ['hr-head'], unitId})).cookie,
-      officer: (await person(deps, {roles: ['hr-officer'], unitId, name: 'นางสาวสุดา ใจดี'})).cookie,
-      governor: (await person(deps, {roles: ['governor'], unitId})).cookie,
+      head: (await createTestPerson(deps, {roles: ['hr-head'], unitId})).cookie,
+      officer: (await createTestPerson(deps, {roles: ['hr-officer'], unitId, name: 'นางสาวสุดา ใจดี'})).cookie,
+      governor: (await createTestPerson(deps, {roles: ['governor'], unitId})).cookie,
     }
     await runComplianceCheck(depsWithToday(deps, '2027-01-12'))
     await runJobs(deps)
-    await makeForecast(deps)
+    await ensureBreachForecastStored(deps)
   },
 })
 

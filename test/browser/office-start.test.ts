@@ -2,7 +2,7 @@ import {readFileSync} from 'node:fs'
 import test from 'ava'
 import {findRootUnitId} from '#modules/compliance'
 import {exampleUnitsCsvUrl} from '#modules/personnel'
-import {person} from '../support/people.ts'
+import {createTestPerson} from '../support/people.ts'
 import {insertTestOfficial} from '../support/personnel/officials.ts'
 import {seedTestUnits} from '../support/personnel/units.ts'
 import {sampleFileBytes} from '../support/services/files.ts'
@@ -15,7 +15,7 @@ test.serial(
   'the administrator sets up a province with the Damrongtham module disabled, and the chief auditor sees the first steps',
   async (t) => {
     const {deps, holding} = house()
-    const page = await holding((await person(deps, {roles: ['administrator']})).cookie)
+    const page = await holding((await createTestPerson(deps, {roles: ['administrator']})).cookie)
     await page.goto('/')
     await page.getByRole('link', {name: 'กรอกข้อมูลเริ่มต้นของสำนักงาน'}).click()
     await page.getByLabel('จังหวัด', {exact: true}).fill('ยโสธร')
@@ -42,7 +42,7 @@ test.serial(
     await choose(role, 'หัวหน้าหน่วยตรวจสอบภายใน')
     t.is(await scope?.inputValue(), 'สำนักงานคลังจังหวัดยโสธร', 'a scope that was chosen by hand stays')
 
-    const {cookie} = await person(deps, {roles: ['chief-auditor'], unitId: await findRootUnitId(deps.db)})
+    const {cookie} = await createTestPerson(deps, {roles: ['chief-auditor'], unitId: await findRootUnitId(deps.db)})
     const auditor = await holding(cookie, {viewport: {width: 375, height: 700}})
     await auditor.goto('/')
     await auditor.getByRole('heading', {name: 'เริ่มใช้ระบบงานตรวจสอบภายใน'}).waitFor()
@@ -58,15 +58,15 @@ test.serial(
     const unitId = named('สำนักงานคลังจังหวัดยโสธร').id
     await insertTestOfficial(deps, unitId, {firstName: 'สมศรี', positionType: 'อำนวยการ', positionTitle: 'คลังจังหวัด'})
     await insertTestOfficial(deps, unitId, {firstName: 'สมปอง'})
-    await person(deps, {roles: ['unit-head'], unitId})
-    const admin = await holding((await person(deps, {roles: ['administrator']})).cookie)
+    await createTestPerson(deps, {roles: ['unit-head'], unitId})
+    const admin = await holding((await createTestPerson(deps, {roles: ['administrator']})).cookie)
     await admin.goto('/accounts/from-register')
     await admin.locator('[name="all"]').check()
     await admin.locator('main form button[type="submit"]').click()
     await admin.locator('.account-slip').first().waitFor()
     t.is(await admin.locator('.account-slip').count(), 2)
 
-    const {cookie} = await person(deps, {roles: ['hr-head'], unitId: await findRootUnitId(deps.db)})
+    const {cookie} = await createTestPerson(deps, {roles: ['hr-head'], unitId: await findRootUnitId(deps.db)})
     const hr = await holding(cookie, {refusals: 'expected', viewport: {width: 375, height: 700}})
     await hr.goto('/')
     await hr.getByRole('link', {name: 'ยืนยันบทบาทตามคำสั่งที่ลงนามแล้ว'}).click()

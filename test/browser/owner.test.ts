@@ -1,7 +1,7 @@
 import test from 'ava'
 import type {Page} from 'playwright-core'
 import {readWordPart} from '../support/formats/word.ts'
-import {person} from '../support/people.ts'
+import {createTestPerson} from '../support/people.ts'
 import {insertOfficialFromForm} from '../support/personnel/official-form.ts'
 import {seedTestUnits} from '../support/personnel/units.ts'
 import {setUpBrowserApp} from './support.ts'
@@ -13,10 +13,10 @@ const house = setUpBrowserApp({
     const {named} = await seedTestUnits(deps)
     const official = await insertOfficialFromForm(deps, 1, named('สำนักงานคลังจังหวัดมุกดาหาร').id)
     const unitId = named('จังหวัดมุกดาหาร').id
-    await person(deps, {roles: ['governor'], unitId, name: 'นายวิชัย ปกครองดี'})
+    await createTestPerson(deps, {roles: ['governor'], unitId, name: 'นายวิชัย ปกครองดี'})
     cookies = {
-      owner: (await person(deps, {officialId: official.id, name: 'นายสมชาย ใจดี'})).cookie,
-      hr: (await person(deps, {roles: ['hr-officer'], unitId, name: 'นางสาวสุดา ทะเบียนดี'})).cookie,
+      owner: (await createTestPerson(deps, {officialId: official.id, name: 'นายสมชาย ใจดี'})).cookie,
+      hr: (await createTestPerson(deps, {roles: ['hr-officer'], unitId, name: 'นางสาวสุดา ทะเบียนดี'})).cookie,
     }
   },
 })

@@ -1,7 +1,7 @@
 import {readFileSync} from 'node:fs'
 import test from 'ava'
 import type {Page} from 'playwright-core'
-import {committeesDemo} from '#example/committee/committee.ts'
+import {seedDemoCommittees} from '#example/committee/committee.ts'
 import {seedProvince} from '#example/province.ts'
 import {secretItemPattern} from '../support/committee/packs.ts'
 import {buildTestPdf, extractPdfPages} from '../support/formats/pdf.ts'
@@ -11,7 +11,7 @@ import {setUpBrowserApp} from './support.ts'
 const house = setUpBrowserApp({
   async seed(deps) {
     await seedProvince(deps)
-    await committeesDemo(deps)
+    await seedDemoCommittees(deps)
   },
 })
 

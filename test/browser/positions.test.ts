@@ -6,7 +6,7 @@ import {
   positionImportHeadings,
 } from '#modules/personnel/position/position-import.ts'
 import {startJobs} from '#services/jobs'
-import {person as account} from '../support/people.ts'
+import {createTestPerson} from '../support/people.ts'
 import {seedTestUnits} from '../support/personnel/units.ts'
 import {setUpBrowserApp} from './support.ts'
 import {xlsxMimeType} from './user-actions.ts'
@@ -16,7 +16,7 @@ const house = setUpBrowserApp({
   async seed(deps) {
     const {named} = await seedTestUnits(deps)
     const unitId = named('จังหวัดมุกดาหาร').id
-    cookie = (await account(deps, {roles: ['hr-officer'], unitId, name: 'นางสาวสุดา ทะเบียนดี'})).cookie
+    cookie = (await createTestPerson(deps, {roles: ['hr-officer'], unitId, name: 'นางสาวสุดา ทะเบียนดี'})).cookie
   },
 })
 

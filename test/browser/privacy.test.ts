@@ -1,6 +1,6 @@
 import test from 'ava'
 import type {Page} from 'playwright-core'
-import {person} from '../support/people.ts'
+import {createTestPerson} from '../support/people.ts'
 import {insertTestOfficial} from '../support/personnel/officials.ts'
 import {seedTestUnits} from '../support/personnel/units.ts'
 import {setUpBrowserApp} from './support.ts'
@@ -13,8 +13,8 @@ const house = setUpBrowserApp({
     const unitId = named('จังหวัดมุกดาหาร').id
     const officialId = await insertTestOfficial(deps, named('สำนักงานคลังจังหวัดมุกดาหาร').id, {})
     cookies = {
-      owner: (await person(deps, {officialId})).cookie,
-      officer: (await person(deps, {roles: ['privacy-officer'], unitId})).cookie,
+      owner: (await createTestPerson(deps, {officialId})).cookie,
+      officer: (await createTestPerson(deps, {roles: ['privacy-officer'], unitId})).cookie,
     }
   },
 })

@@ -1,8 +1,8 @@
 import test from 'ava'
 import {runJobs} from '#services/jobs'
-import {buildProcurementExportRow, egpHeadings2568} from '../support/audit/procurement.ts'
+import {buildProcurementExportRow, procurementExportHeadings2568} from '../support/audit/procurement.ts'
 import {createEngagementInState} from '../support/audit/working-papers.ts'
-import {person} from '../support/people.ts'
+import {createTestPerson} from '../support/people.ts'
 import {insertExampleUnits} from '../support/personnel/province.ts'
 import {desktopScreen, findPageProblems} from './screen-checks.ts'
 import {setUpBrowserApp} from './support.ts'
@@ -22,7 +22,7 @@ const contracts = [
 test('an unedited e-GP file is imported, a split purchase becomes a finding, and the ledger can be withdrawn', async (t) => {
   const {deps, holding} = house()
   const {id} = await insertExampleUnits(deps)
-  const {cookie} = await person(deps, {roles: ['chief-auditor'], unitId: id('จังหวัดมุกดาหาร')})
+  const {cookie} = await createTestPerson(deps, {roles: ['chief-auditor'], unitId: id('จังหวัดมุกดาหาร')})
   const engagement = await createEngagementInState(
     deps,
     id('หน่วยงานตรวจสอบภายใน'),
@@ -47,7 +47,7 @@ test('an unedited e-GP file is imported, a split purchase becomes a finding, and
 
   await page.goto(`/audit/engagements/${engagement}/ledgers/new`)
   await textboxByLabel(page, 'ชื่อชุดข้อมูล').fill('สัญญาจาก e-GP')
-  const buffer = Buffer.from([egpHeadings2568, ...contracts.map(buildProcurementExportRow)].join('\r\n'))
+  const buffer = Buffer.from([procurementExportHeadings2568, ...contracts.map(buildProcurementExportRow)].join('\r\n'))
   await page.locator('input[type=file]').setInputFiles({name: 'egp.csv', mimeType: 'text/csv', buffer})
   await press('อัปโหลดไฟล์')
   await jobDone()

@@ -2,7 +2,7 @@ import {readFile} from 'node:fs/promises'
 import test from 'ava'
 import type {Page} from 'playwright-core'
 import {readWordXml} from '../support/formats/word.ts'
-import {assessedUnit} from '../support/quality/assessors.ts'
+import {setUpUnitUnderAssessment} from '../support/quality/assessors.ts'
 import {setUpBrowserApp} from './support.ts'
 import {confirmAction, fillAndSubmit, followLinkTo} from './typing.ts'
 import {clickMenuEntry} from './user-actions.ts'
@@ -50,7 +50,7 @@ async function report(chief: Page, governor: Page, assessment: string): Promise<
 test.serial(
   'a quality assessment cycle runs from self-assessment to the start of the next cycle, with every participant using the browser',
   async (t) => {
-    const office = await assessedUnit(t)
+    const office = await setUpUnitUnderAssessment(t)
     const {assessment, accountNameOf} = office
     const guest = await office.staff(null, 'นางสาวพิมพ์ใจ รัตนากร')
     const people = {chief: office.chief, auditor: office.auditor, governor: office.governor, guest}

@@ -1,6 +1,6 @@
 import test from 'ava'
 import {runJobs} from '#services/jobs'
-import {person} from '../support/people.ts'
+import {createTestPerson} from '../support/people.ts'
 import {insertTestLeave} from '../support/personnel/leave.ts'
 import {insertTestOfficial} from '../support/personnel/officials.ts'
 import {seedTestUnits} from '../support/personnel/units.ts'
@@ -23,9 +23,9 @@ const house = setUpBrowserApp({
     await insertTestLeave(deps, often, ['sick', '2026-11-02', '2026-11-27'])
     await insertTestLeave(deps, often, ['personal', '2027-02-01', '2027-02-04'])
     cookies = {
-      official: (await person(deps, {officialId})).cookie,
-      hr: (await person(deps, {roles: ['hr-head'], unitId})).cookie,
-      governor: (await person(deps, {roles: ['governor'], unitId})).cookie,
+      official: (await createTestPerson(deps, {officialId})).cookie,
+      hr: (await createTestPerson(deps, {roles: ['hr-head'], unitId})).cookie,
+      governor: (await createTestPerson(deps, {roles: ['governor'], unitId})).cookie,
     }
   },
 })

@@ -1,7 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import type {Page} from 'playwright-core'
 import {translator} from '#core'
-import {postAccepted, readPageJson} from '../support/audit/audit-plans.ts'
+import {postAndAssertAccepted, readPageJson} from '../support/audit/audit-plans.ts'
 import {
   acceptScheduleInput,
   schedule2571Path,
@@ -180,7 +180,7 @@ test.serial(
   async (t) => {
     const {chief, page, month, panel, head, place, drag, type, slotsAfter} = await chartOfNovember(t)
     const leave = {officialId: head, kind: 'training', fromDay: '10/11/2570', toDay: '10/11/2570'}
-    await postAccepted(t, chief, '/audit/schedule/leaves', leave)
+    await postAndAssertAccepted(t, chief, '/audit/schedule/leaves', leave)
     await place(head, {fromDay: '22/11/2570', toDay: '26/11/2570', personDays: '5'})
     await drag(head, 3.5, 24.5)
     await panel.getByText('22 พ.ย. 2570').waitFor()
@@ -251,7 +251,7 @@ test.serial('the scheduling form finds the first period in which the whole team 
 
 test.serial('a schedule of 60 audits and 12 auditors prints on one A4 page without overlapping labels', async (t) => {
   const {chief} = await setUpUnscheduledAuditPlan(t, {items: 60, auditors: 12})
-  await postAccepted(
+  await postAndAssertAccepted(
     t,
     chief,
     scheduleProposal2571Path,

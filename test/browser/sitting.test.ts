@@ -4,7 +4,7 @@ import {serve} from '../support/app.ts'
 import {insertTestCommittee, insertTestMember} from '../support/committee/committees.ts'
 import {seatTestMember} from '../support/committee/meetings.ts'
 import {buildPdfUpload} from '../support/formats/pdf.ts'
-import {person} from '../support/people.ts'
+import {createTestPerson} from '../support/people.ts'
 import {seedTestUnits} from '../support/personnel/units.ts'
 import {findAxeViolations, findHorizontalOverflow} from './checks.ts'
 import {phoneScreen} from './screen-checks.ts'
@@ -28,7 +28,7 @@ async function committee(t: Parameters<typeof serve>[0], kind: string, name: str
     .where('kind', '=', 'province')
     .executeTakeFirstOrThrow()
   const committeeId = await insertTestCommittee(deps, unitId, {kind, name})
-  const chair = await person(deps, {name: 'นายสมชาย ใจดี'})
+  const chair = await createTestPerson(deps, {name: 'นายสมชาย ใจดี'})
   await seatTestMember(
     deps,
     await serve(t, deps),
@@ -36,7 +36,7 @@ async function committee(t: Parameters<typeof serve>[0], kind: string, name: str
     chair,
   )
   for (const each of names) await insertTestMember(deps, committeeId, {name: `นาย${each} ยินดี`})
-  const {cookie} = await person(deps, {roles: ['committee-secretary'], unitId})
+  const {cookie} = await createTestPerson(deps, {roles: ['committee-secretary'], unitId})
   return {committeeId, page: await holding(cookie), member: await holding(chair.cookie, phoneScreen)}
 }
 

@@ -5,7 +5,7 @@ import test from 'ava'
 import type {BrowserContext, BrowserContextOptions, Page} from 'playwright-core'
 import {createApp} from '#app/app.ts'
 import type {Deps} from '#core'
-import {exampleProvince, type Seed, seeded} from '../support/example.ts'
+import {createSeededTestDeps, exampleProvince, type Seed} from '../support/example.ts'
 import {getSharedBrowser} from './browser.ts'
 import {collectBrowserErrors} from './browser-errors.ts'
 
@@ -78,7 +78,7 @@ const stateOf = async (page: Page) =>
 
 async function open({seed = exampleProvince, demo = true, ...more}: BrowserAppOptions): Promise<Opened> {
   const closing: (() => Promise<void>)[] = []
-  const deps = await seeded({teardown: (close) => closing.push(close)}, seed, {demo, ...more})
+  const deps = await createSeededTestDeps({teardown: (close) => closing.push(close)}, seed, {demo, ...more})
   const server = createServer(createApp(deps).callback())
   // After a timeout, the unanswered requests show whether the server or the browser hung.
   const unanswered = new Set<IncomingMessage>()

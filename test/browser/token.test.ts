@@ -1,5 +1,5 @@
 import test from 'ava'
-import {person} from '../support/people.ts'
+import {createTestPerson} from '../support/people.ts'
 import {seedTestUnits} from '../support/personnel/units.ts'
 import {setUpBrowserApp} from './support.ts'
 import {textboxByLabel} from './user-actions.ts'
@@ -8,7 +8,7 @@ let cookie = ''
 const house = setUpBrowserApp({
   async seed(deps) {
     const unitId = (await seedTestUnits(deps)).named('จังหวัดมุกดาหาร').id
-    cookie = (await person(deps, {roles: ['hr-head'], unitId})).cookie
+    cookie = (await createTestPerson(deps, {roles: ['hr-head'], unitId})).cookie
   },
 })
 

@@ -1,5 +1,5 @@
 import test from 'ava'
-import {auditOffice} from '../support/audit/audit-office.ts'
+import {setUpAuditOffice} from '../support/audit/audit-office.ts'
 import {setUpBrowserApp} from './support.ts'
 import {clickMenuEntry} from './user-actions.ts'
 
@@ -8,7 +8,7 @@ const house = setUpBrowserApp({seed: async () => undefined})
 test.serial(
   'a finding from a State Audit Office letter is registered and followed until its tort case is closed',
   async (t) => {
-    const {auditor} = await auditOffice(t)
+    const {auditor} = await setUpAuditOffice(t)
     const page = await house().holding(auditor.cookie)
     const follow = (name: string | RegExp) => page.getByRole('link', {name}).first().click()
     const send = async (typed: Record<string, string>, text: string) => {

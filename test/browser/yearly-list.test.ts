@@ -2,7 +2,7 @@ import {readFileSync} from 'node:fs'
 import test from 'ava'
 import {writeWorkbook} from '#lib/sheets'
 import {findUnitByName} from '#modules/personnel'
-import {person} from '../support/people.ts'
+import {createTestPerson} from '../support/people.ts'
 import {seedTestUnits} from '../support/personnel/units.ts'
 import {sampleFileBytes} from '../support/services/files.ts'
 import {findAxeViolations, findHorizontalOverflow} from './checks.ts'
@@ -17,7 +17,7 @@ const house = setUpBrowserApp({
 test.serial('next year’s ITA disclosure list is imported from a workbook and published at /open', async (t) => {
   const {deps, holding, visitor} = house()
   const unitId = (await findUnitByName(deps.db, 'จังหวัดมุกดาหาร'))?.id ?? ''
-  const {cookie} = await person(deps, {roles: ['hr-officer'], unitId})
+  const {cookie} = await createTestPerson(deps, {roles: ['hr-officer'], unitId})
   const page = await holding(cookie, {viewport: {width: 375, height: 700}})
   const main = page.locator('main')
   const follow = (name: string) => main.getByRole('link', {name}).first().click()

@@ -2,7 +2,7 @@
 // their order is compared.
 import {type CrawlUser, type HttpResponse, isHtmlResponse, jsonMimeType, sendGet} from './client.ts'
 import {type ParsedForm, parseHtmlForms, parseHtmlLinks, resolveLocalLink} from './html.ts'
-import type {Recorder} from './recorder.ts'
+import type {HttpResponseRecorder} from './recorder.ts'
 import {createRouteMatcher, maskUrlVariables, routeToRegexSource} from './routes.ts'
 
 type Visit = {user: CrawlUser; address: string}
@@ -41,7 +41,7 @@ export class Crawler {
    * record's status.
    */
   readonly formVariants = new Map<string, FoundForm>()
-  readonly #recorder: Recorder | null
+  readonly #recorder: HttpResponseRecorder | null
   readonly #routes: string[]
   readonly #routeOf: (address: string) => string
   /** For each route, the first URL that was served successfully to any user. */
@@ -54,7 +54,7 @@ export class Crawler {
   readonly #counts = new Map<string, number>()
 
   /** Without a recorder, the crawler only looks for forms, and requests no JSON, English pages or downloads. */
-  constructor(recorder: Recorder | null, routes: string[]) {
+  constructor(recorder: HttpResponseRecorder | null, routes: string[]) {
     this.#recorder = recorder
     this.#routes = routes
     const routeOf = createRouteMatcher(routes)

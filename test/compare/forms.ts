@@ -3,7 +3,7 @@ import {jsonMimeType, sendGet, sendPost, withCookies} from './client.ts'
 import type {FoundForm} from './crawler.ts'
 import {type RunningDemo, waitUntilDemoIdle} from './demo.ts'
 import {type ParsedForm, parseHtmlForms, resolveLocalLink} from './html.ts'
-import type {RecordedRequest, Recorder} from './recorder.ts'
+import type {HttpResponseRecorder, RecordedRequest} from './recorder.ts'
 import {createRouteMatcher} from './routes.ts'
 
 /** Matches the forms that are skipped, because they would sign a user out or revoke a user's roles. */
@@ -17,7 +17,12 @@ function turnOf({form}: FoundForm): number {
 }
 
 /** Submits the forms, records the responses, and returns the routes that were posted to. */
-export async function submitFoundForms(recorder: Recorder, forms: FoundForm[], routes: string[], demo: RunningDemo) {
+export async function submitFoundForms(
+  recorder: HttpResponseRecorder,
+  forms: FoundForm[],
+  routes: string[],
+  demo: RunningDemo,
+) {
   const routeOf = createRouteMatcher(routes)
   const sent = new Set<string>()
 

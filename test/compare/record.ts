@@ -5,13 +5,13 @@ import {Crawler} from './crawler.ts'
 import {type RunningDemo, waitUntilDemoIdle} from './demo.ts'
 import {submitFoundForms} from './forms.ts'
 import {parseHtmlForms} from './html.ts'
-import {Recorder, type Recording} from './recorder.ts'
+import {HttpResponseRecorder, type Recording} from './recorder.ts'
 import {listOpenApiRoutes, type OpenApiPaths} from './routes.ts'
 
 const descriptionAddress = '/api/openapi.json'
 
 export async function recordDemoResponses(demo: RunningDemo): Promise<Recording> {
-  const recorder = new Recorder(demo)
+  const recorder = new HttpResponseRecorder(demo)
   const progress = (step: string) => process.stderr.write(`  ${step}: ${recorder.entries.size} answers so far\n`)
   const stranger = {name: 'signed out', origin: demo.origin, cookie: ''}
   const accounts = await signInEverybody(stranger)

@@ -15,7 +15,7 @@ export type Recording = {entries: Map<string, RecordedResponse>; routes: string[
 
 export type RecordedRequest = {user: CrawlUser; route: string; address: string; variant: string}
 
-export class Recorder {
+export class HttpResponseRecorder {
   readonly entries = new Map<string, RecordedResponse>()
   readonly #demo: RunningDemo
 

@@ -4,7 +4,7 @@ import {newId, Refusal} from '#lib'
 import {testDeps} from '../support/app.ts'
 import {onceOf} from '../support/database.ts'
 import {quick} from '../support/marks.ts'
-import {person} from '../support/people.ts'
+import {createTestPerson} from '../support/people.ts'
 
 const renamed = (id: string, name: string) => ({
   type: 'identity.account.renamed',
@@ -15,7 +15,7 @@ const renamed = (id: string, name: string) => ({
 
 test('a change and its trail record are committed together', async (t) => {
   const deps = await testDeps(t, {modules: []})
-  const {caller, accountId} = await person(deps)
+  const {caller, accountId} = await createTestPerson(deps)
   await transact(deps, caller, async (tx) => {
     await tx.db.updateTable('account').set({name: 'ใหม่'}).where('id', '=', accountId).execute()
     tx.record(renamed(accountId, 'ใหม่'))
@@ -27,7 +27,7 @@ test('a change and its trail record are committed together', async (t) => {
 
 test('a change without an audit trail event is not committed', async (t) => {
   const deps = await testDeps(t, {modules: []})
-  const {caller, accountId} = await person(deps, {name: 'เดิม'})
+  const {caller, accountId} = await createTestPerson(deps, {name: 'เดิม'})
   const write = transact(deps, caller, (tx) =>
     tx.db.updateTable('account').set({name: 'ใหม่'}).where('id', '=', accountId).execute(),
   )
@@ -48,7 +48,7 @@ test('a listener receives only events about the record types that it subscribes 
       },
     ],
   })
-  const {caller, accountId} = await person(deps)
+  const {caller, accountId} = await createTestPerson(deps)
   const said = (subject: string) => ({type: 'test.thing.done', subject, subjectId: accountId})
   await transact(deps, caller, async (tx) => tx.record(said('Other')))
   t.deepEqual(heard, [])
@@ -73,7 +73,7 @@ test('events flushed during a transaction reach listeners, and are committed or 
       {name: 'test', listeners: [{listen: async (_, events) => void heard.push(...events.map(({type}) => type))}]},
     ],
   })
-  const {caller, accountId} = await person(deps)
+  const {caller, accountId} = await createTestPerson(deps)
   const said = (verb: string) => ({type: `test.thing.${verb}`, subject: 'Thing', subjectId: accountId})
   await transact(deps, caller, async (tx) => {
     tx.record(said('begun'))
@@ -95,7 +95,7 @@ test('events flushed during a transaction reach listeners, and are committed or 
 
 test('the database rejects updating, deleting or replacing audit trail events', async (t) => {
   const deps = await testDeps(t, {modules: []})
-  const {caller, accountId} = await person(deps)
+  const {caller, accountId} = await createTestPerson(deps)
   await transact(deps, caller, async (tx) => tx.record(renamed(accountId, 'ก')))
   const event = await deps.db.selectFrom('event').selectAll().executeTakeFirstOrThrow()
   await t.throwsAsync(deps.db.updateTable('event').set({type: 'other'}).execute(), {message: /append-only/})
@@ -106,7 +106,7 @@ test('the database rejects updating, deleting or replacing audit trail events', 
 
 test('a form submitted twice takes effect once, and the duplicate receives the first submission’s redirect location', async (t) => {
   const deps = await testDeps(t, {modules: []})
-  const {caller, accountId} = await person(deps)
+  const {caller, accountId} = await createTestPerson(deps)
   const sent = {...caller, submission: newId()}
   const rename = () =>
     transact(deps, sent, async (tx) => {

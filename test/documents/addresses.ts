@@ -148,7 +148,7 @@ const records: Record<string, Records> = {
   '/resolutions/:id/letters/:letter': ['secretary', 'select resolution_id, id from resolution_letter'],
 }
 
-export function findSampleSource(pattern: string): Records {
+export function findSampleRecordsForRoute(pattern: string): Records {
   const [longest = '/'] = Object.keys(records)
     .filter((key) => pattern.startsWith(key))
     .sort((a, b) => b.length - a.length)

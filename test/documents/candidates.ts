@@ -3,7 +3,7 @@ import {sql} from 'kysely'
 import type {Deps} from '#core'
 import {isDisciplinaryOrderKind} from '#modules/personnel/order/order.ts'
 import type {TestAccountName} from '../support/addresses.ts'
-import {documentRouteVariants, findSampleSource} from './addresses.ts'
+import {documentRouteVariants, findSampleRecordsForRoute} from './addresses.ts'
 
 /** An HTTP request that may return a document. Candidates with the same `name` are alternatives for one sample. */
 export type SampleCandidate = {
@@ -33,7 +33,7 @@ export const findSampleCandidates = async (db: Db, patterns: readonly string[]):
 const maxRecords = 20
 
 async function atAddress(db: Db, pattern: string): Promise<SampleCandidate[]> {
-  const [reader, query] = findSampleSource(pattern)
+  const [reader, query] = findSampleRecordsForRoute(pattern)
   const rows = query ? (await sql.raw<object>(`${query} limit ${maxRecords}`).execute(db)).rows : [{}]
   const paths = documentRouteVariants[pattern]?.map((variant) => pattern.replace(/[^/]+$/, variant)) ?? [pattern]
   return paths.flatMap((path) =>

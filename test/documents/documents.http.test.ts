@@ -4,7 +4,7 @@ import {demoPeople} from '#example/people.ts'
 import {wordMediaType} from '#services/documents'
 import type {TestAccountName} from '../support/addresses.ts'
 import {onceOf} from '../support/database.ts'
-import {inLibreOffice, readWordXml, renderWordPages} from '../support/formats/word.ts'
+import {readWordXml, renderWordPages, testIfLibreOfficeInstalled} from '../support/formats/word.ts'
 import {unescapeTemplateHtml} from '../support/html.ts'
 import {collectSamples, listDocumentKindsWithoutSample, type SampleCollection} from './collect.ts'
 import {buildSampleFiles} from './files.ts'
@@ -174,27 +174,30 @@ once('every text run in every Word file uses TH SarabunPSK for both Latin and Th
   }
 })
 
-inLibreOffice(test)('every Word file opens in LibreOffice and has the same text as its print page', async (t) => {
-  t.timeout(240_000)
-  const thai = papers
-    .filter(({pattern}) => /plans\/:id|decisions|certificates/.test(pattern))
-    .map((paper) => ({...paper, address: appendQueryParameter(paper.address, 'digits=thai'), word: null}))
-  const places: DocumentSample[] = [...papers, ...thai]
-  const files: Uint8Array[] = []
-  for (const place of places) files.push(await wordOf(place))
-  // The pages are fetched first, because an idle connection may be closed while LibreOffice blocks this process.
-  const shown: string[] = []
-  for (const {address, client} of places) shown.push((await client.get(address)).text)
-  const printed = renderWordPages(files)
-  for (const [at, {address: path}] of places.entries()) {
-    const page = shown[at] ?? ''
-    const text = page.replace(/<p class="secrecy".*?<\/p>/g, '')
-    const pages = (printed[at] ?? [])
-      .map((each) => each.replace(imprint, ''))
-      .map((each) => (text === page ? each : each.replace(/^ลับ\S*\n/gm, '')))
-    t.is(joined(pages, headsOf(text), solid(textOf(text))), solid(textOf(text)), path)
-  }
-})
+testIfLibreOfficeInstalled(test)(
+  'every Word file opens in LibreOffice and has the same text as its print page',
+  async (t) => {
+    t.timeout(240_000)
+    const thai = papers
+      .filter(({pattern}) => /plans\/:id|decisions|certificates/.test(pattern))
+      .map((paper) => ({...paper, address: appendQueryParameter(paper.address, 'digits=thai'), word: null}))
+    const places: DocumentSample[] = [...papers, ...thai]
+    const files: Uint8Array[] = []
+    for (const place of places) files.push(await wordOf(place))
+    // The pages are fetched first, because an idle connection may be closed while LibreOffice blocks this process.
+    const shown: string[] = []
+    for (const {address, client} of places) shown.push((await client.get(address)).text)
+    const printed = renderWordPages(files)
+    for (const [at, {address: path}] of places.entries()) {
+      const page = shown[at] ?? ''
+      const text = page.replace(/<p class="secrecy".*?<\/p>/g, '')
+      const pages = (printed[at] ?? [])
+        .map((each) => each.replace(imprint, ''))
+        .map((each) => (text === page ? each : each.replace(/^ลับ\S*\n/gm, '')))
+      t.is(joined(pages, headsOf(text), solid(textOf(text))), solid(textOf(text)), path)
+    }
+  },
+)
 
 const imprint = /^.*( [\da-f]{8}){4}\n/gm
 

@@ -26,12 +26,12 @@ export async function assertOpensForm(t: ExecutionContext, client: Client, href:
  * Returns a handle to the form at `href`. Its `send` throws if the page's main content has no form with all the given
  * fields.
  */
-export const createLinkedForm = (t: ExecutionContext, client: Client, href: string): LinkedForm => ({
+export const createFormSubmitterForLink = (t: ExecutionContext, client: Client, href: string): LinkedForm => ({
   href,
   async send(typed = {}, files = []) {
     const [path = ''] = href.split('#')
     const page = await client.get(path)
-    if (page.location) return createLinkedForm(t, client, page.location).send(typed, files)
+    if (page.location) return createFormSubmitterForLink(t, client, page.location).send(typed, files)
     t.is(page.status, 200, href)
     const form = postForms(page, path).find(({controls}) =>
       Object.keys(typed).every((name) => controls.some((each) => each.name === name)),

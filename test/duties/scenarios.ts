@@ -5,7 +5,7 @@ import {fixedDateClock} from '#lib'
 import {loadBuiltInRuleCatalogue, runComplianceCheck} from '#modules/compliance'
 import {isPastBreach, resultNeedsAction} from '#modules/compliance/result.ts'
 import {addDays, type Day} from '#thai'
-import {assertOpensForm, createLinkedForm} from './linked-form.ts'
+import {assertOpensForm, createFormSubmitterForLink} from './linked-form.ts'
 import type {BreachRuleTestCase, DeadlineRuleTestCase, RuleScenario, RuleTestRows} from './row.ts'
 
 export const setToday = (deps: Deps, day: Day): void => void Object.assign(deps.clock, fixedDateClock(day))
@@ -32,7 +32,7 @@ export async function checkAndListRuleResults(
 async function linkedForm(t: ExecutionContext, {owner}: RuleScenario, resultId: string) {
   const {mend, ask} = (await owner.getJson(`/compliance/results/${resultId}`)).json()
   t.truthy(mend, `the owner is offered no form: ${ask}`)
-  return createLinkedForm(t, owner, mend.href)
+  return createFormSubmitterForLink(t, owner, mend.href)
 }
 
 /** Sets up a duty, moves the clock to its due date, and verifies that its result is 'due'. */
@@ -100,7 +100,7 @@ function testIntake(test: TestFn, {rule, arrange}: DeadlineRuleTestCase, path: s
     test(`${rule}: done ${daysLate} days late and typed a week later is ${state}`, async (t) => {
       const duty = await arrange(t)
       setToday(duty.deps, addDays(duty.dueOn, 7))
-      await duty.perform(addDays(duty.dueOn, daysLate), createLinkedForm(t, duty.owner, path))
+      await duty.perform(addDays(duty.dueOn, daysLate), createFormSubmitterForLink(t, duty.owner, path))
       const [result] = await checkAndListRuleResults(duty, rule)
       t.like(result, {state, dueOn: duty.dueOn})
       if (result?.late) t.is((await duty.owner.get((await linkedForm(t, duty, result.id)).href)).status, 200)

@@ -1,5 +1,5 @@
 import test from 'ava'
-import {anonymousActor, buildAbility, canOnMatchingRows} from '#core'
+import {anonymousActor, buildAbility, canAccessAllMatchingRows} from '#core'
 import {createObjectCache} from '#lib'
 
 test('a value is cached per object and key, and the cache is cleared when it is full', (t) => {
@@ -19,11 +19,11 @@ test('access to a unit’s list is decided by rules on unitId, and a rule on ano
     buildAbility([define], anonymousActor, new Map())
   const some = ability(({allow}) => allow('read', 'Auditable', {unitId: {$in: ['a', 'b']}}))
   t.deepEqual(
-    ['a', 'b', 'c'].map((unit) => canOnMatchingRows(some, 'read', 'Auditable', {unitId: unit})),
+    ['a', 'b', 'c'].map((unit) => canAccessAllMatchingRows(some, 'read', 'Auditable', {unitId: unit})),
     [true, true, false],
   )
   t.true(
-    canOnMatchingRows(
+    canAccessAllMatchingRows(
       ability(({allow}) => allow('read', 'Auditable')),
       'read',
       'Auditable',
@@ -31,7 +31,7 @@ test('access to a unit’s list is decided by rules on unitId, and a rule on ano
     ),
   )
   t.false(
-    canOnMatchingRows(
+    canAccessAllMatchingRows(
       ability(() => {}),
       'read',
       'Auditable',
@@ -39,5 +39,5 @@ test('access to a unit’s list is decided by rules on unitId, and a rule on ano
     ),
   )
   const odd = ability(({allow}) => allow('read', 'Auditable', {agencyId: 'a'}))
-  t.throws(() => canOnMatchingRows(odd, 'read', 'Auditable', {unitId: 'a'}), {message: /agencyId/})
+  t.throws(() => canAccessAllMatchingRows(odd, 'read', 'Auditable', {unitId: 'a'}), {message: /agencyId/})
 })

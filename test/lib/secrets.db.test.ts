@@ -3,7 +3,7 @@ import {readFileSync, statSync, writeFileSync} from 'node:fs'
 import {join} from 'node:path'
 import test from 'ava'
 import {registerOrVerifyKeys} from '#core'
-import {blindIndex, readKeys, seal, unseal} from '#lib'
+import {blindIndex, decryptFieldText, encryptFieldText, readKeys} from '#lib'
 import {freshDatabase} from '../support/database.ts'
 import {isWindows, tempFolder} from '../support/folder.ts'
 import {quick} from '../support/marks.ts'
@@ -32,12 +32,12 @@ test('the encryption key check fails if the keys differ from those first used wi
 
 quick(test)('an encrypted value decrypts only with the same key and field name, and only if it is unaltered', (t) => {
   const key = {field: randomBytes(32)}
-  const sealed = seal(key, 'official.nationalId', '1234567890121')
-  t.is(unseal(key, 'official.nationalId', sealed), '1234567890121')
-  t.not(seal(key, 'official.nationalId', '1234567890121'), sealed)
-  t.throws(() => unseal(key, 'official.phone', sealed))
-  t.throws(() => unseal({field: randomBytes(32)}, 'official.nationalId', sealed))
-  t.throws(() => unseal(key, 'official.nationalId', `${sealed.slice(0, -2)}AA`))
+  const sealed = encryptFieldText(key, 'official.nationalId', '1234567890121')
+  t.is(decryptFieldText(key, 'official.nationalId', sealed), '1234567890121')
+  t.not(encryptFieldText(key, 'official.nationalId', '1234567890121'), sealed)
+  t.throws(() => decryptFieldText(key, 'official.phone', sealed))
+  t.throws(() => decryptFieldText({field: randomBytes(32)}, 'official.nationalId', sealed))
+  t.throws(() => decryptFieldText(key, 'official.nationalId', `${sealed.slice(0, -2)}AA`))
 })
 
 quick(test)('a blind index is deterministic, and depends on both the key and the field name', (t) => {

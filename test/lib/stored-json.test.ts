@@ -1,9 +1,9 @@
 import {once} from 'node:events'
 import test from 'ava'
 import {z} from 'zod'
-import {frozenJsonReader, type Json, readJson} from '#lib'
+import {createImmutableJsonReader, type Json, readJson} from '#lib'
 
-const createReader = () => frozenJsonReader('letter', z.object({subject: z.string(), pages: z.number()}))
+const createReader = () => createImmutableJsonReader('letter', z.object({subject: z.string(), pages: z.number()}))
 
 test('a JSON column is read as its declared type, and a null column as null', (t) => {
   const rows: {months: Json<number[]> | null}[] = [{months: '[10,11]'}, {months: null}]

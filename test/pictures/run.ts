@@ -9,7 +9,7 @@ import {langs} from '#core'
 import {helpImageSize} from '#services/help/markdown.ts'
 import type {Lang} from '#thai'
 import {launchChromium} from '../support/chromium.ts'
-import {exampleProvince, seeded} from '../support/example.ts'
+import {createSeededTestDeps, exampleProvince} from '../support/example.ts'
 import type {ScreenshotSpec, ScreenshotSpecsByName} from './picture.ts'
 
 const wanted = process.argv.slice(2)
@@ -23,7 +23,7 @@ writeFileSync(secretFile, '', {mode: 0o600})
 const browser = await launchChromium('--font-render-hinting=none')
 
 async function openExample(demoLang: Lang) {
-  const deps = await seeded({teardown() {}}, exampleProvince, {demo: true, demoLang})
+  const deps = await createSeededTestDeps({teardown() {}}, exampleProvince, {demo: true, demoLang})
   Object.assign(deps.config, {dataDir, secretFile, backupDir: dataDir})
   const server = createApp(deps).listen(0, '127.0.0.1')
   await once(server, 'listening')

@@ -8,7 +8,7 @@ import {createApp} from '#app/app.ts'
 import {createDeps} from '#app/deps.ts'
 import {modules} from '#app/modules.ts'
 import {prepareDatabase} from '#app/prepare.ts'
-import {awaitPendingAccessRecords, type Deps, openDatabase, readConfig} from '#core'
+import {awaitPendingAccessLogWrites, type Deps, openDatabase, readConfig} from '#core'
 import {saveCheckState} from '#modules/compliance/check.store.ts'
 import {makeBackup, restoreBackup} from '#services/backup'
 import {runJobs, scheduleNightlyJobsNow} from '#services/jobs'
@@ -58,7 +58,7 @@ export class Installation {
     this.stop = async () => {
       agent.destroy()
       server.close().closeAllConnections()
-      await awaitPendingAccessRecords()
+      await awaitPendingAccessLogWrites()
       for (const module of modules) await module.stop?.(deps)
       await deps.db.destroy()
     }
@@ -66,7 +66,7 @@ export class Installation {
 
   /** Backs up the database, restores the backup into a new database and restarts on that database. */
   async restore(): Promise<void> {
-    await awaitPendingAccessRecords()
+    await awaitPendingAccessLogWrites()
     const {file} = await makeBackup(this.deps, join(this.#folder, 'office.backup'))
     await this.stop()
     this.#url = await emptyDatabaseUrl()

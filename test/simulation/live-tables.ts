@@ -2,10 +2,14 @@
 // evidence.
 import {translator} from '#core'
 import {collectLivePages} from '#services/live-pages'
-import type {Office} from './office.ts'
+import type {SimulatedOffice} from './office.ts'
 
 /** Returns the rows of each table in the report `name`, as calculated from the current records for a fiscal year. */
-export async function readYearlyReportTables(office: Office, name: string, fiscalYear: number): Promise<string[][][]> {
+export async function readYearlyReportTables(
+  office: SimulatedOffice,
+  name: string,
+  fiscalYear: number,
+): Promise<string[][][]> {
   const {deps} = office.program
   const request = {deps, db: deps.db, provinceId: office.unitIds.province, fiscalYear, on: office.typingDay}
   const blocks = await collectLivePages(deps).get(name)?.({...request, t: translator('th')})

@@ -1,7 +1,7 @@
 // The simulated office that stories and checks use: its users' HTTP clients, the current date and the model.
 import assert from 'node:assert/strict'
 import {formatDay} from '#thai'
-import {scan} from '../support/audit/audit-paper.ts'
+import {sampleScanUpload} from '../support/audit/audit-paper.ts'
 import {extractFormErrors} from '../support/audit/audit-plans.ts'
 import type {Client} from '../support/client.ts'
 import {extractErrorText} from '../support/committee/meetings.ts'
@@ -12,13 +12,13 @@ import {setClock} from './clock.ts'
 import type {StoryRandom} from './dice.ts'
 import {Installation} from './installation.ts'
 import {addMonths, type Day, formatTypedDay} from './model/days.ts'
-import {OfficeModel, type Person, type Post, type Unit} from './model/records.ts'
+import {OfficeModel, type Person, type SimulatedStaffPosition, type Unit} from './model/records.ts'
 
 /**
  * A user who acts in the simulation. A `Post` value, such as 'governor', stands for the person who currently holds that
  * position.
  */
-export type StoryActor = Post | 'admin' | 'observer' | Person
+export type StoryActor = SimulatedStaffPosition | 'admin' | 'observer' | Person
 export type Fields = Record<string, string | string[]>
 export type Link = {href: string; name: string}
 type Files = Parameters<Client['upload']>[2]
@@ -37,7 +37,7 @@ type Figure = {
  * reaches that date.
  */
 export type StorySteps<Result = void> = AsyncGenerator<Day, Result>
-export type Story = (office: Office, dice: StoryRandom, fiscalYear: number) => StorySteps
+export type Story = (office: SimulatedOffice, dice: StoryRandom, fiscalYear: number) => StorySteps
 
 export const simulationStartDay: Day = '2026-09-01'
 export const firstYear = 2570
@@ -58,7 +58,7 @@ export const extractComparableText = (html: string): string =>
     .replace(/<[^>]*>|[\s\p{Cf}]/gu, '')
     .replace(/[๐-๙]/g, (digit) => String(digit.charCodeAt(0) - 0xe50))
 
-export class Office {
+export class SimulatedOffice {
   program = new Installation()
   model = new OfficeModel()
   /** The day on which the stories' events happen. */
@@ -186,12 +186,12 @@ export class Office {
    * Submits a form that enters a document as signed on paper today. `signer` is the position of the person who signed
    * it.
    */
-  recordPaper(who: StoryActor, path: string, signer: Post, fields: Fields = {}): Promise<string> {
+  recordPaper(who: StoryActor, path: string, signer: SimulatedStaffPosition, fields: Fields = {}): Promise<string> {
     return this.fill(
       who,
       path,
       {doneOn: this.typedToday, signer: `นาย${this.model.holder(signer).name}`, ...fields},
-      scan,
+      sampleScanUpload,
     )
   }
 
@@ -234,12 +234,12 @@ export class Office {
       typist,
       `${request}/paper`,
       {signer: this.#accountId(who), signedOn: this.typedToday, outcome},
-      {...scan, field: 'scan'},
+      {...sampleScanUpload, field: 'scan'},
     )
   }
 
   /** Registers a check that the page at `href` contains each of `phrases`, such as dates or amounts. */
-  expectText(name: string, reader: Post, href: string, phrases: string[]): void {
+  expectText(name: string, reader: SimulatedStaffPosition, href: string, phrases: string[]): void {
     const read = async () => {
       const text = await this.text(reader, href)
       return phrases.filter((phrase) => text.includes(extractComparableText(phrase)))
@@ -251,7 +251,12 @@ export class Office {
    * Saves the text of a newly issued document for later checks. `says` lists required phrases, and `tellsOf` lists
    * former staff whom it may name.
    */
-  async file(reader: Post, href: string, says: string[], tellsOf: Iterable<Person> = []): Promise<void> {
+  async file(
+    reader: SimulatedStaffPosition,
+    href: string,
+    says: string[],
+    tellsOf: Iterable<Person> = [],
+  ): Promise<void> {
     const mustNotName = [...new Set(this.model.gone).difference(new Set(tellsOf))]
     this.model.papers.push({href, reader, says, mustNotName, text: await this.text(reader, href)})
   }

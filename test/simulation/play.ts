@@ -5,7 +5,7 @@ import type {CompareValues} from './checks/check.ts'
 import {setClock} from './clock.ts'
 import {createStoryRandom} from './dice.ts'
 import {addDays, type Day, dayInFiscalYear} from './model/days.ts'
-import {firstYear, Office, type StorySteps, simulationStartDay} from './office.ts'
+import {firstYear, SimulatedOffice, type StorySteps, simulationStartDay} from './office.ts'
 import {stories} from './stories/all.ts'
 import {setUpSimulatedOffice} from './stories/founding.ts'
 
@@ -14,7 +14,7 @@ type Failure = {day: Day; story: string; message: string}
 type Turn = {name: string; steps: StorySteps; day: Day | null}
 
 export class SimulationRun {
-  office = new Office()
+  office = new SimulatedOffice()
   failures: Failure[] = []
   /** The number of comparisons that each check made, by category. */
   checks: {name: string; counts: Map<string, number>}[] = []

@@ -2,7 +2,7 @@
 // on its day, and the other weeks later with its true date. Both must end with the same results and figures.
 import {createStoryRandom} from './dice.ts'
 import {addDays, type Day} from './model/days.ts'
-import {type Office, simulationStartDay} from './office.ts'
+import {type SimulatedOffice, simulationStartDay} from './office.ts'
 import {type SimulationOptions, SimulationRun} from './play.ts'
 import {includesAllStories, stories} from './stories/all.ts'
 
@@ -32,7 +32,7 @@ function backlogDays(seed: number): (eventDay: Day) => Day {
  * Reads each rule's results without ids, which differ between the two offices. Uses the table, because no page shows
  * all results to one user.
  */
-async function readResults({db}: Office): Promise<Map<string, string[]>> {
+async function readResults({db}: SimulatedOffice): Promise<Map<string, string[]>> {
   const rows = await db.selectFrom('ruleResult').selectAll().where('outcome', '<>', 'not-applicable').execute()
   const results = new Map<string, string[]>()
   for (const {ruleId, label, outcome, dueOn, countsOn, late, missed} of rows)

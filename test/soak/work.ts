@@ -9,7 +9,7 @@ import type {Client, TestResponse} from '../support/client.ts'
 import {insertTestCommittee, insertTestMember} from '../support/committee/committees.ts'
 import {agendaItemInput, extractErrorText} from '../support/committee/meetings.ts'
 import {consoleCaller} from '../support/console.ts'
-import {person} from '../support/people.ts'
+import {createTestPerson} from '../support/people.ts'
 import {type Fields, newOfficialInput} from '../support/personnel/official-form.ts'
 import {seedTestUnits} from '../support/personnel/units.ts'
 import {sampleFileBytes} from '../support/services/files.ts'
@@ -88,7 +88,7 @@ export async function createSoakWorkloads(
     )
   const account = (...roles: Role[]) =>
     arrange(async (within, made) => {
-      const {accountId, cookie} = await person(within, {roles, unitId})
+      const {accountId, cookie} = await createTestPerson(within, {roles, unitId})
       await within.db.updateTable('account').set({passwordHash}).where('id', '=', accountId).execute()
       made('Account', accountId)
       for (const {id} of await within.db

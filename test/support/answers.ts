@@ -1,7 +1,7 @@
 import type {ExecutionContext} from 'ava'
 import {newId} from '#lib'
 import type {Staff} from './audit/audit-office.ts'
-import {extractFormErrors, postAccepted, readPageJson} from './audit/audit-plans.ts'
+import {extractFormErrors, postAndAssertAccepted, readPageJson} from './audit/audit-plans.ts'
 import {findingInput, writeFixture} from './audit/findings.ts'
 import {findingResponseInput, setUpAuditedAgency} from './audit/follow-up.ts'
 
@@ -28,7 +28,7 @@ export async function setUpFindingResponses(t: ExecutionContext) {
       .execute(),
   )
   const report = `${path}/report`
-  await postAccepted(t, auditor, `${report}/edit`, {summary: 'สรุป', rating: '', version: '0'})
+  await postAndAssertAccepted(t, auditor, `${report}/edit`, {summary: 'สรุป', rating: '', version: '0'})
   const version = async (id: string) => String((await rowOf(id)).version)
   return {
     ...office,
@@ -51,25 +51,25 @@ export async function setUpFindingResponses(t: ExecutionContext) {
     },
     async replies(id: string, reply = 'ตรวจที่อำเภอแล้วไม่พบใบสำคัญ') {
       const {action, form, hidden} = await readPageJson(auditor, `/audit/findings/${id}/reply`)
-      await postAccepted(t, auditor, action, {reply, answer: hidden[0].value, version: String(form.version)})
+      await postAndAssertAccepted(t, auditor, action, {reply, answer: hidden[0].value, version: String(form.version)})
     },
     /**
      * Proposes an amendment to a finding.
      * @returns The path of the proposed version.
      */
     amends: async (id: string, more: Record<string, string> = {}, who: Staff = auditor) =>
-      postAccepted(t, who, `/audit/findings/${id}/editions/amendment`, {
+      postAndAssertAccepted(t, who, `/audit/findings/${id}/editions/amendment`, {
         ...findingInput(agency, {title: (await rowOf(id)).title, conditionFound: 'เบิกจ่าย 9 รายการโดยไม่มีใบสำคัญ'}),
         ...{reason: 'พบใบสำคัญเพิ่ม 3 รายการ', answerDays: '15', version: await version(id), ...more},
       }),
     withdraws: async (id: string, who: Staff = auditor) =>
-      postAccepted(t, who, `/audit/findings/${id}/editions/withdrawal`, {
+      postAndAssertAccepted(t, who, `/audit/findings/${id}/editions/withdrawal`, {
         reason: 'ได้รับยกเว้นแล้ว',
         version: await version(id),
       }),
     issues: (edition: string, who: Staff = chief) =>
-      postAccepted(t, who, `${edition}/issue`, {letter: 'มห 0017.6/9', version: '1'}),
-    sendsUp: () => postAccepted(t, chief, `${report}/proposal`, {route: 'governor', note: ''}),
+      postAndAssertAccepted(t, who, `${edition}/issue`, {letter: 'มห 0017.6/9', version: '1'}),
+    sendsUp: () => postAndAssertAccepted(t, chief, `${report}/proposal`, {route: 'governor', note: ''}),
     /** Returns the reasons why the report cannot be submitted yet. */
     blocks: async () => (await readPageJson(chief, report)).blocks.map(({text}: {text: string}) => text).join(' | '),
   }

@@ -11,7 +11,7 @@ import {fixedDateClock} from '#lib'
 import {type Client, createTestClient} from './client.ts'
 import {freshDatabase} from './database.ts'
 import './route-patterns.ts'
-import {eventLabelGuard} from './readable.ts'
+import {missingEventLabelListener} from './readable.ts'
 import {createReplayInterceptor} from './replay.ts'
 
 /** The default current date in tests: Friday 15 January 2570. */
@@ -49,7 +49,7 @@ export function depsWithDatabase(db: Deps['db'], options: Options = {}): Deps {
   })
   render ??= deps.render
   deps.render = render
-  deps.listeners.push(eventLabelGuard)
+  deps.listeners.push(missingEventLabelListener)
   return deps
 }
 

@@ -3,7 +3,7 @@
 import test, {type ExecutionContext} from 'ava'
 import {recordFormWrites} from './form-writes.ts'
 import {currentTestMarks} from './marks.ts'
-import {findMariadbPart, findSuitePart, runningTest} from './parts.ts'
+import {chooseMariadbTestSuitePart, findSuitePart, runningTest} from './parts.ts'
 
 type Exec = (t: ExecutionContext, ...args: unknown[]) => unknown
 type Run = Exec | {exec: Exec; title?: (raw?: string, ...args: unknown[]) => string}
@@ -16,7 +16,7 @@ if (TEST_RECORDS) recordFormWrites()
 
 /** Whether this process should run the test that is being declared, given the suite parts selected in `TEST_PARTS`. */
 function isSelected(file: string): boolean {
-  const part = (TEST_DATABASE_SERVER ? findMariadbPart : findSuitePart)(`test/${file}`, currentTestMarks)
+  const part = (TEST_DATABASE_SERVER ? chooseMariadbTestSuitePart : findSuitePart)(`test/${file}`, currentTestMarks)
   return !TEST_PARTS || TEST_PARTS.split(',').includes(part)
 }
 

@@ -36,7 +36,7 @@ export const onServer = (test: TestFn): TestFn => withTestMark('server', server 
  * Returns the number of runs for a property test. A database server is slower and gets a fifth of `count`, which is
  * enough to show that it behaves like SQLite.
  */
-export const propertyRunCount = (count: number): number => (server ? Math.ceil(count / 5) : count)
+export const getPropertyTestRunCount = (count: number): number => (server ? Math.ceil(count / 5) : count)
 
 const folder = mkdtempSync(join(existsSync('/dev/shm') ? '/dev/shm' : tmpdir(), 'mukda-test-'))
 process.on('exit', () => {

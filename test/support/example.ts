@@ -23,7 +23,7 @@ export const exampleEncryptionKeys = {field: Buffer.alloc(32, 1), index: Buffer.
  * @param t Closes the database when the test, or its whole file, has ended.
  * @param options `demoLang: 'en'` selects the English version of `exampleProvince`.
  */
-export async function seeded(
+export async function createSeededTestDeps(
   t: {teardown(close: () => Promise<void>): unknown},
   seed: Seed,
   options: {demo?: boolean; demoLang?: 'th' | 'en'; today?: string} = {},

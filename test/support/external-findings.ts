@@ -1,6 +1,6 @@
 import type {ExecutionContext} from 'ava'
 import type {Staff} from './audit/audit-office.ts'
-import {postAccepted, readPageJson} from './audit/audit-plans.ts'
+import {postAndAssertAccepted, readPageJson} from './audit/audit-plans.ts'
 
 /** Builds the form fields of a finding by the State Audit Office. `more` overrides single values. */
 export const externalFindingInput = (agencyId: string, more: Record<string, string> = {}) => ({
@@ -28,7 +28,11 @@ export async function submitTortStep(
   form: Record<string, string>,
 ) {
   const address = `${finding}/tort/steps/new/${kind}`
-  return postAccepted(t, who, address, {letter: 'มห 1/1', version: await readFormVersion(who, address), ...form})
+  return postAndAssertAccepted(t, who, address, {
+    letter: 'มห 1/1',
+    version: await readFormVersion(who, address),
+    ...form,
+  })
 }
 
 export const readFormVersion = async (who: Staff, form: string): Promise<string> =>

@@ -16,7 +16,7 @@ const marked = (path: string, source: string) =>
  * Starts recording rendered pages.
  * @returns A function that lists the `if` and `unless` conditions in those pages whose value was a number.
  */
-export function watchNumericConditions(deps: Deps): () => string[] {
+export function watchNumbersInTemplateConditions(deps: Deps): () => string[] {
   const {render} = deps
   const models = new Map<string, object[]>()
   deps.render = (view, model, lang) => {

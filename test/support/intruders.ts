@@ -75,7 +75,7 @@ async function colleagues(deps: Deps, may: RouteAccess, forbidden: Role[], cooki
 }
 
 /** Returns the users who must be refused at a route. `cookie` is the session cookie of the test's original request. */
-export async function listIntruders(deps: Deps, may: RouteAccess, cookie: string): Promise<Intruder[]> {
+export async function listUnauthorisedTestUsers(deps: Deps, may: RouteAccess, cookie: string): Promise<Intruder[]> {
   if (may === 'everybody') return [stranger(deps, [])]
   const allowed = demoPeople.filter(({account}) => isAccountAllowed(may, account as TestAccountName))
   const others = demoPeople.filter(

@@ -1,11 +1,11 @@
 // Exercises the pages of the worked example's `Lesson` entity and prints the results as JSON.
 // test/worked-example.http.test.ts runs this script in a copy of Mukda that has that entity.
-import {auditOffice} from './audit/audit-office.ts'
+import {setUpAuditOffice} from './audit/audit-office.ts'
 import {parseSheet} from './formats/sheet.ts'
 
 const closing: (() => unknown)[] = []
 const t = {teardown: (close: () => unknown) => closing.push(close), is() {}}
-const {auditor, governor} = await auditOffice(t as never)
+const {auditor, governor} = await setUpAuditOffice(t as never)
 const at = '/audit/quality/lessons'
 const lesson = {title: 'ดูใบเสร็จก่อน', words: 'ทุกครั้ง', learnedOn: '1/12/2569', reason: 'พิมพ์ตก'}
 

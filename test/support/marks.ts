@@ -1,12 +1,12 @@
 // Marks on single tests, which `parts.ts` uses to decide where a test runs. AVA alone ignores the marks.
 import type {TestFn} from 'ava'
 
-export type TestMark = 'quick' | 'slow' | 'server'
+export type TestCategoryTag = 'quick' | 'slow' | 'server'
 
 /** The marks of the test that is being declared. */
-export const currentTestMarks = new Set<TestMark>()
+export const currentTestMarks = new Set<TestCategoryTag>()
 
-export function withTestMark(mark: TestMark, declare: (...args: never[]) => void): TestFn {
+export function withTestMark(mark: TestCategoryTag, declare: (...args: never[]) => void): TestFn {
   return ((...args: never[]) => {
     currentTestMarks.add(mark)
     declare(...args)

@@ -4,7 +4,7 @@ import type {Role} from '#core'
 import {exampleUnitsCsvUrl} from '#modules/personnel'
 import {optionalModules} from '#services/settings'
 import {serve, testDeps} from './app.ts'
-import {person} from './people.ts'
+import {createTestPerson} from './people.ts'
 import {seedTestUnits} from './personnel/units.ts'
 
 export const yasothonSetupInput = {
@@ -25,7 +25,7 @@ export async function setUpEmptyInstallation(t: ExecutionContext, options: {toda
   const deps = await testDeps(t, options)
   const nobody = await serve(t, deps)
   const as = async (role: Role, unitId: string | null) =>
-    nobody.as((await person(deps, {roles: [role], unitId})).cookie)
+    nobody.as((await createTestPerson(deps, {roles: [role], unitId})).cookie)
   const admin = await as('administrator', null)
   async function start(fields: Record<string, string | string[]> = {}) {
     const version = String((await admin.getJson('/start')).json().form.version)

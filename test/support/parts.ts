@@ -1,5 +1,5 @@
 // The parts of `npm run test:all`. A test's part follows from the name of its file and from its marks.
-import type {TestMark} from './marks.ts'
+import type {TestCategoryTag} from './marks.ts'
 
 export const testSuiteParts = [
   'quick',
@@ -21,7 +21,7 @@ export type TestSuitePart = (typeof testSuiteParts)[number]
 export const isDatabaseTestFile = (file: string): boolean => /\.(db|http)\.test\.ts$/.test(file)
 
 /** The part in which a test runs when the runner provides no database server. */
-export function findSuitePart(file: string, marks: ReadonlySet<TestMark>): TestSuitePart {
+export function findSuitePart(file: string, marks: ReadonlySet<TestCategoryTag>): TestSuitePart {
   if (file.startsWith('test/browser/every-page')) return 'every-page'
   if (file.startsWith('test/browser/')) return file.endsWith('.main.test.ts') ? 'browser-main' : 'browser-rest'
   if (file.endsWith('.galera.test.ts')) return 'galera'
@@ -30,7 +30,7 @@ export function findSuitePart(file: string, marks: ReadonlySet<TestMark>): TestS
 }
 
 /** The part in which a test of a database file runs again on MariaDB. */
-export function findMariadbPart(file: string, marks: ReadonlySet<TestMark>): TestSuitePart {
+export function chooseMariadbTestSuitePart(file: string, marks: ReadonlySet<TestCategoryTag>): TestSuitePart {
   if (marks.has('slow')) return 'mariadb-rest'
   return file.startsWith('test/core/') || marks.has('quick') || marks.has('server') ? 'mariadb-main' : 'mariadb-rest'
 }
@@ -40,8 +40,8 @@ export function findMariadbPart(file: string, marks: ReadonlySet<TestMark>): Tes
  * so that the runner need not load files that it will not run.
  */
 export function listSuitePartsInFile(file: string, source: string, partOfTest = findSuitePart): TestSuitePart[] {
-  // Helpers such as `inLibreOffice` mark tests as slow, so any file may have such tests.
-  const possibleMarks: TestMark[][] = [[], ['slow']]
+  // Helpers such as `testIfLibreOfficeInstalled` mark tests as slow, so any file may have such tests.
+  const possibleMarks: TestCategoryTag[][] = [[], ['slow']]
   if (/\bquick\(/.test(source)) possibleMarks.push(['quick'])
   if (/\b(onBoth|onServer)\(/.test(source)) possibleMarks.push(['server'])
   return possibleMarks.map((marks) => partOfTest(file, new Set(marks)))

@@ -22,7 +22,7 @@ export type TestPerson = {accountId: string; cookie: string; caller: Caller}
  * Creates a test account with a session and the given roles. The roles cover the unit `unitId` and its subordinate
  * units, or all units if no unit is given.
  */
-export async function person(deps: Deps, who: Person = {}): Promise<TestPerson> {
+export async function createTestPerson(deps: Deps, who: Person = {}): Promise<TestPerson> {
   const {accountId, name} = await addAccount(deps, who)
   const token = await openSession(deps.db, {accountId, now: deps.clock.now(), address: '127.0.0.1', agent: 'test'})
   const caller = await callerForTestAccount(deps, accountId, name, who.officialId ?? null)

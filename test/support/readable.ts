@@ -64,7 +64,7 @@ export function listUnlabelledEventFields({subject, before, after}: {subject: st
 /**
  * A listener that throws if a test records an event about one of Mukda's record types and the event type has no label.
  */
-export const eventLabelGuard: Listener = {
+export const missingEventLabelListener: Listener = {
   async listen(_work, events) {
     for (const {type, subject} of events)
       for (const t of langs.map(translator))

@@ -6,7 +6,7 @@ import {brotliCompressSync} from 'node:zlib'
 import {allRuleSubjects} from './compliance/subjects.ts'
 import {git} from './git.ts'
 import {
-  listRuleVocabulary,
+  listNamesUsableInRules,
   loadReleasedRules,
   type ReleasedRule,
   type ReleasedRules,
@@ -48,5 +48,5 @@ function readRulesBetween(previous: string, commit: string): ReleasedRule[] {
 const [commit = ''] = gitLines('rev-parse', 'HEAD')
 const rules = readUnseenRules(commit)
 const interim = format > 1 ? readRulesBetween(loadReleasedRules(format - 1).commit, commit) : []
-const release: ReleasedRules = {commit, rules, interim, vocabulary: listRuleVocabulary(allRuleSubjects)}
+const release: ReleasedRules = {commit, rules, interim, vocabulary: listNamesUsableInRules(allRuleSubjects)}
 writeFileSync(releasedRulesPath(format), brotliCompressSync(JSON.stringify(release)), {flag: 'wx'})

@@ -11,7 +11,7 @@ export type ReleasedRules = {
   rules: ReleasedRule[]
   /** The rule file versions that were committed after the previous release but replaced before this release. */
   interim: ReleasedRule[]
-  /** The result of `listRuleVocabulary` for the release's rule subjects. */
+  /** The result of `listNamesUsableInRules` for the release's rule subjects. */
   vocabulary: string[]
 }
 
@@ -21,7 +21,7 @@ export const loadReleasedRules = (format: number): ReleasedRules =>
   JSON.parse(brotliDecompressSync(readFileSync(releasedRulesPath(format))).toString())
 
 /** Lists every fact, coded value, term and argument that an office's own rule can name. */
-export const listRuleVocabulary = (subjects: readonly Subject[]): string[] =>
+export const listNamesUsableInRules = (subjects: readonly Subject[]): string[] =>
   subjects.flatMap(({name: subject, facts, terms = {}}) => [
     ...Object.entries(facts).flatMap(([name, fact]) => [
       `${subject}.${name}: ${fact.type}`,

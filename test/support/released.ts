@@ -14,7 +14,7 @@ import {listFormatsBeforeMigration, type ReleasedFormat} from './released-format
 import {copyFileIntoServer} from './servers/copy-into-server.ts'
 
 /** The released formats for testing migrations up to 0145. Format 3 and later have already run those migrations. */
-export const earlyFormats = listFormatsBeforeMigration('0145')
+export const formatsBeforeMigration0145 = listFormatsBeforeMigration('0145')
 
 export function unpackReleasedDatabaseFile(t: ExecutionContext, format: ReleasedFormat) {
   t.timeout(300_000)
@@ -42,19 +42,24 @@ export async function openReleasedDatabase(t: ExecutionContext, format: Released
 }
 
 /** The slow jobs that process every record of the province. `released-data.db.test.ts` runs them on each format. */
-export const longJobs = ['compliance.check', 'compliance.check-secret', 'compliance.forecast', 'search.index']
+export const slowProvinceWideJobNames = [
+  'compliance.check',
+  'compliance.check-secret',
+  'compliance.forecast',
+  'search.index',
+]
 
 /**
  * Upgrades a database as the first start of this version does: runs the migrations, and then the jobs that they and the
  * modules have queued.
- * @param wanted The `longJobs` to run. The other long jobs stay queued.
+ * @param wanted The `slowProvinceWideJobNames` to run. The other long jobs stay queued.
  */
 export async function upgradeTestDatabase(db: Deps['db'], wanted: string[] = []): Promise<Deps> {
   await migrate(db)
   const deps = depsWithDatabase(db, {keys: exampleEncryptionKeys})
   for (const module of deps.modules) await module.start?.(deps)
   const runners = new Map(
-    [...collectJobRunners(deps)].filter(([kind]) => wanted.includes(kind) || !longJobs.includes(kind)),
+    [...collectJobRunners(deps)].filter(([kind]) => wanted.includes(kind) || !slowProvinceWideJobNames.includes(kind)),
   )
   const taker = {holder: newId(), leaseMs: 300_000, closing: new AbortController().signal}
   while (await runNextJob(deps, runners, taker));

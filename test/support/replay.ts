@@ -3,14 +3,14 @@
 // control.
 import {setImmediate as nextTurn} from 'node:timers/promises'
 import type {createApp} from '#app/app.ts'
-import {awaitPendingAccessRecords, type Deps} from '#core'
+import {awaitPendingAccessLogWrites, type Deps} from '#core'
 import {authenticate} from '#services/accounts'
 import {routesOpenAcrossAgencies, routesValidatingAgencyInForm} from './across-agencies.ts'
 import {accessByRoute} from './addresses.ts'
 import type {Interceptor, SendWithCookie, TestResponse} from './client.ts'
-import {createOtherAgencyIntruder, type Intruder, listIntruders} from './intruders.ts'
+import {createOtherAgencyIntruder, type Intruder, listUnauthorisedTestUsers} from './intruders.ts'
 import {writeRunRecord} from './records.ts'
-import {parseWrittenTableName, replayState, watchStatements} from './watch-statements.ts'
+import {parseWrittenTableName, permissionReplayState, watchStatements} from './watch-statements.ts'
 
 const prefixOf = (address: string) => address.split('/', 2).join('/')
 
@@ -57,17 +57,17 @@ const bookkeeping = new Set(['session', 'submission', 'traffic_line', 'trail_sea
 type Attempt = {name: string; status: number; isRefused: boolean; written: string[]}
 
 async function attempt({name, withSession}: Intruder, send: SendWithCookie): Promise<Attempt> {
-  await awaitPendingAccessRecords()
-  replayState.isUnderWay = true
+  await awaitPendingAccessLogWrites()
+  permissionReplayState.isUnderWay = true
   return withSession(async (cookie) => {
     const tables = new Set<string>()
     const stop = watchStatements((sql) => tables.add(parseWrittenTableName(sql) ?? 'session'))
-    const {status, location} = await send(cookie).finally(awaitPendingAccessRecords).finally(stop)
+    const {status, location} = await send(cookie).finally(awaitPendingAccessLogWrites).finally(stop)
     // The administrator's page of an account redirects its owner to /account, which also counts as a refusal.
     const isRefused = status === 403 || status === 404 || (status === 302 && location === '/account')
     return {name, status, isRefused, written: [...tables.difference(bookkeeping)]}
   }).finally(() => {
-    replayState.isUnderWay = false
+    permissionReplayState.isUnderWay = false
   })
 }
 
@@ -82,7 +82,7 @@ type App = ReturnType<typeof createApp>
 function authenticateIntrudersApart({middleware}: App, deps: Deps): void {
   const at = middleware.findIndex(({name}) => name === 'findCaller')
   const usual = middleware[at]!
-  middleware[at] = (ctx, next) => (replayState.isUnderWay ? authenticate({...deps}) : usual)(ctx, next)
+  middleware[at] = (ctx, next) => (permissionReplayState.isUnderWay ? authenticate({...deps}) : usual)(ctx, next)
 }
 
 const exempt = new WeakSet<Deps>()
@@ -117,7 +117,8 @@ export function createReplayInterceptor(app: App, deps: Deps): Interceptor {
 
   async function replayInOtherRoles(address: string, cookie: string, send: SendWithCookie): Promise<TestResponse> {
     const attempts: Attempt[] = []
-    const intruders = refusedInARow < sweepLength ? await listIntruders(deps, accessByRoute[address]!, cookie) : []
+    const intruders =
+      refusedInARow < sweepLength ? await listUnauthorisedTestUsers(deps, accessByRoute[address]!, cookie) : []
     for (const intruder of intruders)
       if (!proven.has(`${address} ${intruder.name}`)) attempts.push(await attempt(intruder, send))
     const answer = await send(cookie)

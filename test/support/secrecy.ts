@@ -20,7 +20,7 @@ export function setCurrentDay({clock}: Deps, day: string): void {
   clock.today = () => day
 }
 
-export const planDocketGuardJob = ({db}: Deps) => scheduleJob(db, {kind: 'integrity.guard'})
+export const scheduleDocketGuardJob = ({db}: Deps) => scheduleJob(db, {kind: 'integrity.guard'})
 
 /**
  * Takes over an account without a privileged role: the administrator creates its password setup link and uses it.

@@ -3,13 +3,13 @@
 
 import {read, utils} from '@e965/xlsx'
 import {sql} from 'kysely'
-import {awaitPendingAccessRecords, type Deps} from '#core'
+import {awaitPendingAccessLogWrites, type Deps} from '#core'
 import {newId} from '#lib'
 import {accessByRoute} from './addresses.ts'
 import type {Client, TestResponse} from './app.ts'
 import {listTablesWithColumns} from './formats/tables.ts'
 
-export type Outsiders = Record<string, Client>
+export type OutsiderClientsByName = Record<string, Client>
 
 type Row = {id: string; sort: string}
 
@@ -17,7 +17,7 @@ type Row = {id: string; sort: string}
 export type RowIdsByTable = Map<string, Row[]>
 
 export async function loadRowIdsByTable({db}: Deps, but: RowIdsByTable = new Map()): Promise<RowIdsByTable> {
-  await awaitPendingAccessRecords()
+  await awaitPendingAccessLogWrites()
   const found: RowIdsByTable = new Map()
   for (const {name, columns} of await listTablesWithColumns(db)) {
     const has = (wanted: string) => columns.some((column) => column.name === wanted)
@@ -71,7 +71,7 @@ export type PageSnapshots = Map<string, TestResponse>
  * integrity pages are also fetched as HTML.
  */
 export async function snapshotAllPages(
-  outsiders: Outsiders,
+  outsiders: OutsiderClientsByName,
   more: string[],
   earlier?: PageSnapshots,
 ): Promise<PageSnapshots> {
@@ -82,7 +82,7 @@ export async function snapshotAllPages(
   // therefore fetched last in the first snapshot and first in the second, so that no page views fall between them.
   const [trails = [], others = []] = [true, false].map((is) => paths.filter((path) => path.startsWith('/trail') === is))
   for (const some of earlier ? [trails, others] : [others, trails]) {
-    await awaitPendingAccessRecords()
+    await awaitPendingAccessLogWrites()
     for (const [name, who] of Object.entries(outsiders))
       for (const path of some) {
         const key = `${path} as ${name}`
@@ -152,7 +152,7 @@ function filled(address: string, rows: RowIdsByTable, links: readonly string[]):
  * requested by every outsider, alternately as HTML and JSON. Each other route is requested by one outsider.
  */
 export async function findExistenceLeaks(
-  outsiders: Outsiders,
+  outsiders: OutsiderClientsByName,
   rows: RowIdsByTable,
   links: readonly string[],
   which: 'all' | 'of dockets' = 'all',

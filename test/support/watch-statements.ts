@@ -4,7 +4,7 @@ import {StatementSync} from 'node:sqlite'
 type Listener = (sql: string, isRefused: boolean, values: readonly unknown[]) => void
 
 /** Whether a request is being replayed as an unauthorised user. Statements during a replay are not the test's own. */
-export const replayState = {isUnderWay: false}
+export const permissionReplayState = {isUnderWay: false}
 
 const listeners = new Set<Listener>()
 const texts = new WeakMap<StatementSync, string>()

@@ -4,10 +4,10 @@ import {hasAnyAccount} from '#services/accounts'
 import {classifyRestoreError, isEarlierBackup, makeBackup, recordBackup, restoreBackup} from '#services/backup'
 import {createDeps} from '../deps.ts'
 import {modules} from '../modules.ts'
-import {printBackupProgress, printMigrationProgress} from '../prepare.ts'
+import {createBackupProgressPrinter, createMigrationProgressPrinter} from '../prepare.ts'
 import {loadEnvironment} from '../start.ts'
 import {type Command, lang, printError, printResult, readArgs, t, UsageError, withDeps} from './command.ts'
-import {protectExistingFile, validateOutputCommand} from './output-file.ts'
+import {protectExistingFile, validateInstallationAndOutputFile} from './output-file.ts'
 
 function readFileArgument(command: string, [file, ...rest]: string[]): string {
   if (file === undefined) throw new UsageError('incomplete', {command})
@@ -19,7 +19,7 @@ async function writeBackup(deps: Deps, file: string) {
   await protectExistingFile(file, () => isEarlierBackup(deps, file), 'cli.notReplaced.backup')
   if (!(await hasAnyAccount(deps.db)))
     printError(t('backup.noAccounts', {database: redactDatabaseUrl(deps.config.databaseUrl)}))
-  return makeBackup(deps, file, printBackupProgress(lang))
+  return makeBackup(deps, file, createBackupProgressPrinter(lang))
 }
 
 export const backupCommand: Command = {
@@ -27,7 +27,7 @@ export const backupCommand: Command = {
   async run(args) {
     const {positionals, values} = readArgs(args, {})
     const file = readFileArgument('backup', positionals)
-    await validateOutputCommand(file)
+    await validateInstallationAndOutputFile(file)
     const made = await withDeps(
       async (deps, caller) => {
         const written = await writeBackup(deps, file)
@@ -54,8 +54,8 @@ export const restoreCommand: Command = {
     try {
       if (await isRestoring(deps.db)) printError(t('backup.again'))
       const restored = await restoreBackup(deps.db, deps.keys, file, {
-        ...printMigrationProgress(lang),
-        onProgress: printBackupProgress(lang),
+        ...createMigrationProgressPrinter(lang),
+        onProgress: createBackupProgressPrinter(lang),
         upgrades: !values['no-upgrade'],
       })
       printResult(values.json, restored, () => [t('backup.restored', restored), t('backup.restoredAsOf', restored)])

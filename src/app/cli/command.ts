@@ -11,7 +11,7 @@ import {
   readConfig,
   translator,
 } from '#core'
-import {type Refusal, useLittleMemory} from '#lib'
+import {enableEarlyGarbageCollection, type Refusal} from '#lib'
 import {refreshOfficeLaw} from '#modules/compliance'
 import {evaluateSystemClock, syncTrustedTime} from '#services/health'
 import {isDay, type Lang} from '#thai'
@@ -70,7 +70,7 @@ export async function withDeps<T>(
   act: (deps: Deps, caller: Caller) => Promise<T>,
   {confirmed = true, onOldData}: {confirmed?: boolean; onOldData?(deps: Deps): Promise<T>} = {},
 ): Promise<T> {
-  useLittleMemory()
+  enableEarlyGarbageCollection()
   const config = readConfig(loadEnvironment())
   const deps = createDeps({...config, logLevel: 'error'}, modules)
   try {

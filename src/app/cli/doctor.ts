@@ -1,7 +1,7 @@
-import {type CheckStatus, needsAttention, runHealthChecks, statusOfCheck} from '#services/health'
+import {type HealthCheckStatus, needsAttention, runHealthChecks, statusOfCheck} from '#services/health'
 import {type Command, type ExitCode, lang, printResult, readArgs, withUnmigratedDeps} from './command.ts'
 
-const symbols: Record<CheckStatus, string> = {ok: '✓', warning: '!', unchecked: '?', pending: '–', fault: '✗'}
+const symbols: Record<HealthCheckStatus, string> = {ok: '✓', warning: '!', unchecked: '?', pending: '–', fault: '✗'}
 
 export const doctorCommand: Command = {
   usage: {doctor: 'doctor'},

@@ -1,7 +1,7 @@
 import {writeFile} from 'node:fs/promises'
 import {exportOfficials} from '#modules/personnel'
 import {type Command, type ExitCode, printResult, readArgs, readDateOption, t, UsageError, withDeps} from './command.ts'
-import {protectExistingFile, validateOutputCommand} from './output-file.ts'
+import {protectExistingFile, validateInstallationAndOutputFile} from './output-file.ts'
 
 export const exportCommand: Command = {
   usage: {'export officials FILE.xlsx [--as-of DAY]': 'export'},
@@ -13,7 +13,7 @@ export const exportCommand: Command = {
     if (!file?.toLowerCase().endsWith('.xlsx')) throw new UsageError('notXlsx')
     if (rest.length > 0) throw new UsageError('tooMany', {said: rest.join(' ')})
     const input = readDateOption('--as-of', values['as-of'])
-    await validateOutputCommand(file)
+    await validateInstallationAndOutputFile(file)
     return withDeps<ExitCode>(async (deps, caller) => {
       const day = input ?? deps.clock.today()
       const {count, bytes} = await exportOfficials(deps, caller, {asOf: day})

@@ -11,7 +11,7 @@ import {t, UsageError} from './command.ts'
  * create an empty installation if the command was run from the wrong folder.
  * @throws UsageError if either check fails
  */
-export async function validateOutputCommand(file: string): Promise<void> {
+export async function validateInstallationAndOutputFile(file: string): Promise<void> {
   // Warnings are suppressed here, because `withDeps` reads the settings again and prints them.
   const {databaseUrl} = readConfig(loadEnvironment(), {warn: () => {}})
   if (!(await isInstalled(databaseUrl)))

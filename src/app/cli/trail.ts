@@ -24,7 +24,7 @@ import {
   withDeps,
   withUnmigratedDeps,
 } from './command.ts'
-import {protectExistingFile, validateOutputCommand} from './output-file.ts'
+import {protectExistingFile, validateInstallationAndOutputFile} from './output-file.ts'
 
 export const trailCommand: Command = {
   usage: {
@@ -39,7 +39,7 @@ export const trailCommand: Command = {
     const [file, ...rest] = positionals
     if (!file || (verb !== 'seal' && verb !== 'export')) throw new UsageError('incomplete', {command: 'trail'})
     if (rest.length > 0) throw new UsageError('tooMany', {said: rest.join(' ')})
-    await validateOutputCommand(file)
+    await validateInstallationAndOutputFile(file)
     return (verb === 'seal' ? seal : exportTrail)(file, values.json)
   },
 }

@@ -1,7 +1,7 @@
-import {type DefinePages, pageHead, show, translatorFor} from '#web'
+import {type PageRouteRegistrar, pageHead, show, translatorFor} from '#web'
 import {loadNewYearSteps} from './steps.store.ts'
 
-export const newYearRoutes: DefinePages = (router, deps) => {
+export const newYearRoutes: PageRouteRegistrar = (router, deps) => {
   router.get('/new-year', async (ctx) => {
     const t = translatorFor(ctx)
     const {year, steps} = await loadNewYearSteps(deps, ctx.state.caller)

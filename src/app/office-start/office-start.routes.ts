@@ -9,7 +9,7 @@ import {
   readSettings,
   settingKeys,
 } from '#services/settings'
-import {type DefinePages, formGroup} from '#web'
+import {formGroup, type PageRouteRegistrar} from '#web'
 import {loadOfficeSetupState, saveOfficeSetup} from './office-start.actions.ts'
 import {
   buildLastIssuedNumberFields,
@@ -19,7 +19,7 @@ import {
 } from './office-start.fields.ts'
 import {standardUnitsRoutes} from './standard-units.routes.ts'
 
-export const officeSetupRoutes: DefinePages = (router, deps) => {
+export const officeSetupRoutes: PageRouteRegistrar = (router, deps) => {
   standardUnitsRoutes(router, deps)
   formGroup(router, deps, {messages: 'start'})('start', {
     path: officeSetupPath,

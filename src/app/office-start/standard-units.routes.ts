@@ -2,7 +2,7 @@
 import {canSome, type Deps, type Reader} from '#core'
 import {conflict, forbidden} from '#lib'
 import {findRootUnitId} from '#modules/compliance'
-import {isGroup, seedUnits} from '#modules/personnel'
+import {isSubunitWithinOffice, seedUnits} from '#modules/personnel'
 import {provinceName} from '#services/registers'
 import {officeSetupPath, readSetting} from '#services/settings'
 import type {Day} from '#thai'
@@ -39,7 +39,7 @@ export function standardUnitsRoutes(router: Routes, deps: Deps): void {
     view: 'standard-units',
     async model({province}, {page}) {
       const units = province ? await buildStandardUnits({...province, districts: []}) : []
-      const offices = units.filter((unit) => unit.parent !== null && !isGroup(unit))
+      const offices = units.filter((unit) => unit.parent !== null && !isSubunitWithinOffice(unit))
       const groupsOf = (office: string) => units.filter(({parent}) => parent === office).map(({name}) => name)
       return {...(await page()), offices: offices.map(({name}) => ({name, groups: groupsOf(name).join(' · ')}))}
     },

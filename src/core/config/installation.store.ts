@@ -51,7 +51,7 @@ async function insertKeyFingerprint(db: Kysely<Database>, mark: string): Promise
  * Replaces the stored fingerprint, so that the database accepts `keys` from now on. Data encrypted with other keys
  * stays unreadable.
  */
-export const adoptKeys = (db: Writer, keys: Keys) =>
+export const replaceEncryptionKeyFingerprint = (db: Writer, keys: Keys) =>
   db
     .updateTable('installation')
     .set({mark: blindIndex(keys, 'installation', 'keys')})

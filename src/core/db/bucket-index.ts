@@ -5,11 +5,11 @@ import type {Kysely} from 'kysely'
 import {newId} from '#lib'
 import {inBatches} from './batches.ts'
 import {
-  type Buckets,
   buildTrigramQuery,
   intersectBuckets,
   listTrigrams,
   packBuckets,
+  type SortedBucketNumbers,
   sortUniqueBuckets,
   unpackBuckets,
 } from './buckets.ts'
@@ -122,7 +122,7 @@ export function createBucketIndex(table: string, number = 0) {
    * Returns the sorted numbers of the buckets (groups of texts) to scan for the substring `part`. No match is missed,
    * but a returned bucket may turn out to contain no match.
    */
-  async function find(db: Reader, part: string): Promise<Buckets> {
+  async function find(db: Reader, part: string): Promise<SortedBucketNumbers> {
     const [rarest = [], ...others] = await listsOf(db, part)
     let left = unpackBuckets(rarest)
     for (const some of others) if (left.length > fewBuckets) left = intersectBuckets(left, unpackBuckets(some))
@@ -130,7 +130,7 @@ export function createBucketIndex(table: string, number = 0) {
   }
 
   /** Returns the numbers of the buckets (groups of texts) in which a text may contain all of the given substrings. */
-  async function findAll(db: Reader, [first = '', ...others]: readonly string[]): Promise<Buckets> {
+  async function findAll(db: Reader, [first = '', ...others]: readonly string[]): Promise<SortedBucketNumbers> {
     let left = await find(db, first)
     for (const part of others) if (left.length > fewBuckets) left = intersectBuckets(left, await find(db, part))
     return left
@@ -165,7 +165,10 @@ const getPackedBuckets = (rows: readonly {shelves: Uint8Array}[]) => rows.map(({
 
 export const sumByteLengths = (lists: readonly Uint8Array[]): number => lists.reduce((sum, {length}) => sum + length, 0)
 
-function findUnindexedBuckets(rows: readonly {shelves: Uint8Array}[], buckets: Buckets): Buckets {
+function findUnindexedBuckets(
+  rows: readonly {shelves: Uint8Array}[],
+  buckets: SortedBucketNumbers,
+): SortedBucketNumbers {
   let missing = buckets
   for (const row of rows)
     if (missing.length > 0) missing = intersectBuckets(missing, unpackBuckets([row.shelves]), true)

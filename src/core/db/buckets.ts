@@ -37,13 +37,13 @@ export function buildTrigramQuery(part: string): {all: number[]} | {from: number
 }
 
 /** Bucket numbers in ascending order. */
-export type Buckets = Uint32Array
+export type SortedBucketNumbers = Uint32Array
 
 /**
  * Compresses sorted bucket numbers. Each number is stored as its difference from the previous number, in a
  * variable-length integer: seven bits per byte, with the top bit set on the last byte.
  */
-export function packBuckets(buckets: Buckets): Buffer {
+export function packBuckets(buckets: SortedBucketNumbers): Buffer {
   const bytes = Buffer.allocUnsafe(buckets.length * 5)
   let length = 0
   let before = 0
@@ -60,7 +60,7 @@ export function packBuckets(buckets: Buckets): Buffer {
 }
 
 /** Unpacks several lists into one, without duplicates. */
-export function unpackBuckets(packed: readonly Uint8Array[]): Buckets {
+export function unpackBuckets(packed: readonly Uint8Array[]): SortedBucketNumbers {
   const all = new Uint32Array(packed.reduce((sum, {length}) => sum + length, 0))
   let count = 0
   for (const bytes of packed) {
@@ -83,7 +83,7 @@ export function unpackBuckets(packed: readonly Uint8Array[]): Buckets {
 }
 
 /** Sorts buckets in place and drops duplicates. */
-export function sortUniqueBuckets(buckets: Buckets): Buckets {
+export function sortUniqueBuckets(buckets: SortedBucketNumbers): SortedBucketNumbers {
   buckets.sort()
   let count = 0
   for (let at = 0; at < buckets.length; at++)
@@ -92,7 +92,11 @@ export function sortUniqueBuckets(buckets: Buckets): Buckets {
 }
 
 /** The buckets of the first list that are also in the second or, with `without`, those that are not. */
-export function intersectBuckets(some: Buckets, others: Buckets, without = false): Buckets {
+export function intersectBuckets(
+  some: SortedBucketNumbers,
+  others: SortedBucketNumbers,
+  without = false,
+): SortedBucketNumbers {
   const found = new Uint32Array(some.length)
   let count = 0
   let at = 0

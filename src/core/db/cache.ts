@@ -4,7 +4,7 @@ import {AsyncLocalStorage} from 'node:async_hooks'
 import {hash} from 'node:crypto'
 import type {Reader, Writer} from './database.ts'
 import {SqlCondition} from './sql-condition.ts'
-import {changesTable, listReadTables, uncachedTables} from './statement-tables.ts'
+import {cacheInvalidationTableName, listReadTables, uncachedTables} from './statement-tables.ts'
 import type {TableChanges} from './table-changes.ts'
 
 type ReadDependencies = {tables: Set<string>; rows: number}
@@ -70,7 +70,7 @@ function catchUp({changes}: Cache): Promise<boolean> {
 
 function isCurrent({changes}: Cache, {reading, since}: Entry): boolean {
   for (const table of reading.tables) if (uncachedTables.has(table) || changes.hasChanged(table, since)) return false
-  return !changes.hasChanged(changesTable, since) && performance.now() - since < maxAgeMs
+  return !changes.hasChanged(cacheInvalidationTableName, since) && performance.now() - since < maxAgeMs
 }
 
 function remove(cache: Cache, key: string): void {

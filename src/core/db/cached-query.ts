@@ -4,7 +4,7 @@ import {cachedStatement, trackTableReads} from './cache.ts'
 import {camelCase} from './camel-case.ts'
 import type {Reader} from './database.ts'
 import {isDatabaseServer} from './dialect.ts'
-import {directReaders, rawQuery} from './raw-query.ts'
+import {rawQuery, rawQueryRunnerByDatabase} from './raw-query.ts'
 import {SqlCondition} from './sql-condition.ts'
 
 const placeholderPrefix = '\u0000'
@@ -79,7 +79,7 @@ export function cachedQuery<V extends Values, R>(
 }
 
 async function run<R>(db: Reader, query: QueryTemplate<R>, parameters: unknown[]): Promise<R[]> {
-  const read = directReaders.get(db)
+  const read = rawQueryRunnerByDatabase.get(db)
   if (read) return trackTableReads(query.sql, await read<R>(query.sql, parameters, true))
   const rows = await rawQuery<Row>(db, query.sql, parameters)
   const [first] = rows

@@ -15,11 +15,11 @@ import {makePrivateFolder} from '#lib'
 import {openCache} from './cache.ts'
 import {camelCasePlugin, withSnakeCase} from './camel-case.ts'
 import type {Database, Reader, Writer} from './database.ts'
-import {type Lockable, replicateRowLocks} from './mysql/cluster.ts'
+import {type LockableRow, replicateRowLocks} from './mysql/cluster.ts'
 import {createMysqlDialect, inCluster} from './mysql/dialect.ts'
 import {isHostUnavailableError} from './mysql/errors.ts'
 import {withoutQueryTimeout} from './mysql/host.ts'
-import {directReaders, rawQuery} from './raw-query.ts'
+import {rawQuery, rawQueryRunnerByDatabase} from './raw-query.ts'
 import {type connectSqlite, createSqliteDialect} from './sqlite/dialect.ts'
 import {trackTableChanges} from './table-changes.ts'
 
@@ -42,7 +42,7 @@ export function openDatabase(url: string, open?: typeof connectSqlite): Kysely<D
   // A duplicate key is the only error after which a transaction may continue.
   const whole = withSnakeCase(withAtomicTransactions(dialect, isDuplicateKeyError, changes))
   const db: Kysely<Database> = new Kysely({dialect: whole, plugins: [camelCasePlugin]})
-  if (read) directReaders.set(db, read)
+  if (read) rawQueryRunnerByDatabase.set(db, read)
   openCache(db, changes)
   return db
 }
@@ -170,7 +170,10 @@ export function buildBulkUpdateSql(
  * Locks rows for the rest of the transaction, on all nodes of a cluster. The embedded database needs no lock, because it
  * has only one writer.
  */
-export function lockRow<D, T extends keyof D, Row extends Lockable>(db: Reader, query: SelectQueryBuilder<D, T, Row>) {
+export function lockRow<D, T extends keyof D, Row extends LockableRow>(
+  db: Reader,
+  query: SelectQueryBuilder<D, T, Row>,
+) {
   if (!isDatabaseServer(db)) return query
   const writer = db as Writer
   return inCluster(db) && writer.isTransaction
@@ -198,7 +201,7 @@ export const forceJoinOrder = <Q extends {modifyFront(modifier: Expression<unkno
  * Returns the SQL placeholder for a parameter that a `union` combines with an ASCII column. On a database server the
  * parameter is converted to ASCII, because MySQL rejects mixed character sets there.
  */
-export const asciiParameter = (db: Reader): string => (isDatabaseServer(db) ? 'convert(? using ascii)' : '?')
+export const getAsciiSqlPlaceholder = (db: Reader): string => (isDatabaseServer(db) ? 'convert(? using ascii)' : '?')
 
 /** The date in Thailand at a stored UTC timestamp. This is `bangkokDay` as an SQL expression. */
 export const sqlBangkokDay = (db: Reader, instant: Expression<string | null>) =>

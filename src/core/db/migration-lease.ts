@@ -114,8 +114,8 @@ export async function isRestoring(db: Reader): Promise<boolean> {
   }
 }
 
-export const markRestoring = (db: Kysely<Database>) =>
+export const setRestoreInProgressFlag = (db: Kysely<Database>) =>
   sql`insert into migration_lease (name) values ('restore')`.execute(db)
 
-export const unmarkRestoring = (db: Kysely<Database>) =>
+export const clearRestoreInProgressFlag = (db: Kysely<Database>) =>
   sql`delete from migration_lease where name = 'restore'`.execute(db)

@@ -74,7 +74,7 @@ export async function runMigrations(
 }
 
 /** Thrown for a database or backup from a later version of Mukda, which this version would damage. */
-export class LaterVersionError extends Error {}
+export class NewerDataVersionError extends Error {}
 
 /**
  * Lists the migrations that this database still needs.
@@ -88,7 +88,7 @@ export async function pendingMigrations(
   const names = migrationNames()
   const unknown = [...seen, ...wanted].find((name) => !names.includes(name))
   if (unknown)
-    throw new LaterVersionError(
+    throw new NewerDataVersionError(
       `this database belongs to a later version (migration ${unknown}). Install that version; this one would damage the data`,
     )
   return wanted.filter((name) => !seen.includes(name))

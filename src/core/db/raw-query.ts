@@ -2,13 +2,13 @@ import {CompiledQuery, type Kysely} from 'kysely'
 import {trackTableReads} from './cache.ts'
 import {markStatementReusable} from './cached-texts.ts'
 import type {Database, Reader} from './database.ts'
-import type {DirectReader} from './sqlite/committed-reads.ts'
+import type {RawCommittedSqlReader} from './sqlite/committed-reads.ts'
 
 /**
  * For each embedded database, a function that reads from it without Kysely. Database servers and transactions have no
  * entry.
  */
-export const directReaders = new WeakMap<object, DirectReader>()
+export const rawQueryRunnerByDatabase = new WeakMap<object, RawCommittedSqlReader>()
 
 /**
  * Runs a frequently used handwritten query. It must begin with `select `, and its column names become the row's
@@ -16,7 +16,7 @@ export const directReaders = new WeakMap<object, DirectReader>()
  */
 export async function rawQuery<R>(db: Reader, text: string, values: readonly unknown[]): Promise<R[]> {
   markStatementReusable(text)
-  const read = directReaders.get(db)
+  const read = rawQueryRunnerByDatabase.get(db)
   if (read) return trackTableReads(text, await read<R>(text, values))
   return (await stripPlugins(db).executeQuery<R>(CompiledQuery.raw(text, [...values]))).rows
 }

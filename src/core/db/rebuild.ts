@@ -4,7 +4,12 @@ import type {Kysely} from 'kysely'
 import {yieldToEventLoop} from './batches.ts'
 import type {Database} from './database.ts'
 import {dropTable, insertCopiedRows} from './fill.ts'
-import {isRestoring, markRestoring, unmarkRestoring, withMigrationLease} from './migration-lease.ts'
+import {
+  clearRestoreInProgressFlag,
+  isRestoring,
+  setRestoreInProgressFlag,
+  withMigrationLease,
+} from './migration-lease.ts'
 import {type MigrationProgress, runMigrations} from './migrator.ts'
 import {readSchemaLines} from './schema.ts'
 import type {RawRow} from './snapshot.ts'
@@ -61,7 +66,7 @@ export async function rebuildDatabase(
       }
       if (upgrades) await runMigrations(db, renew, undefined, progress)
       await renew()
-      await unmarkRestoring(db)
+      await clearRestoreInProgressFlag(db)
     },
     progress,
   )
@@ -90,11 +95,11 @@ function dropLaterColumns(present: readonly string[], table: string, rows: RawRo
  */
 async function claimForRestore(db: Kysely<Database>, isUnused: () => Promise<boolean>): Promise<void> {
   if (!(await isUnused())) throw new DatabaseNotEmptyError()
-  await markRestoring(db)
+  await setRestoreInProgressFlag(db)
   try {
     if (!(await isUnused())) throw new DatabaseNotEmptyError()
   } catch (error) {
-    await unmarkRestoring(db)
+    await clearRestoreInProgressFlag(db)
     throw error
   }
 }

@@ -28,13 +28,13 @@ export const updateRow = <T extends TableName>(
     .execute()
 
 /** Selects a batch of records: either by ID, or the next `limit` records after the ID `after`. */
-export type RecordBatch = {ids: string[]} | {after: string | null; limit: number}
+export type RecordBatchSelector = {ids: string[]} | {after: string | null; limit: number}
 
 /** The rows of `query` that are in the batch, in order of the column `id`. */
 export function readBatch<Tables, From extends keyof Tables, Row>(
   query: SelectQueryBuilder<Tables, From, Row>,
   id: NoInfer<StringReference<Tables, From>>,
-  batch: RecordBatch,
+  batch: RecordBatchSelector,
 ) {
   const column = sql.ref<string>(id)
   const ordered = query.orderBy(column)

@@ -30,10 +30,15 @@ export const uncachedTables = new Set([
  * The table in which each commit records which tables it wrote, so that other processes can invalidate their caches.
  * Deleting its rows could hide such a write, so a change to this table invalidates every cache entry.
  */
-export const changesTable = 'table_change'
+export const cacheInvalidationTableName = 'table_change'
 
 const tables = once(
-  () => new Set([...expectedSchemaLines().map((line) => line.split(' ', 1)[0]), ...uncachedTables, changesTable]),
+  () =>
+    new Set([
+      ...expectedSchemaLines().map((line) => line.split(' ', 1)[0]),
+      ...uncachedTables,
+      cacheInvalidationTableName,
+    ]),
 )
 
 /**

@@ -4,7 +4,7 @@ import {CompiledQuery, type DatabaseConnection, sql} from 'kysely'
 import {newId, readJson} from '#lib'
 import {markStatementReusable} from './cached-texts.ts'
 import type {Writer} from './database.ts'
-import {changesTable} from './statement-tables.ts'
+import {cacheInvalidationTableName} from './statement-tables.ts'
 
 /**
  * A row of `table_change`, through which a process tells other processes about its writes. `serial` is incremented by
@@ -46,7 +46,7 @@ export function trackTableChanges({read, overwriting, isUnavailable}: Access) {
   async function look(): Promise<boolean> {
     const rows = await read<Omit<Row, 'byTable'>>('select id, serial from table_change', [])
     for (const known of seen.keys())
-      if (!rows.some(({id}) => id === known) && seen.delete(known)) noteChange(changesTable)
+      if (!rows.some(({id}) => id === known) && seen.delete(known)) noteChange(cacheInvalidationTableName)
     for (const {id} of rows.filter(({id, serial}) => seen.get(id)?.serial !== serial)) {
       const [row] = await read<{serial: number; json: string}>(
         'select serial, by_table as json from table_change where id = ?',
@@ -62,7 +62,7 @@ export function trackTableChanges({read, overwriting, isUnavailable}: Access) {
 
   function unlessUnavailable(error: unknown): false {
     if (!isUnavailable(error)) throw error
-    noteChange(changesTable)
+    noteChange(cacheInvalidationTableName)
     return false
   }
 

@@ -14,12 +14,12 @@ export type Action<S extends Subject = Subject> = Permissions[S]
 
 /**
  * Named lists of record IDs that affect an actor's permissions. Each module adds its own, such as
- * `'committee.barred-items': string[]`. See `LoadActorLinks`. @public
+ * `'committee.barred-items': string[]`. See `ActorAccessListLoader`. @public
  */
 // biome-ignore lint/suspicious/noEmptyInterface: modules add to it
-export interface ActorLinkLists {}
-export type ActorLinkName = keyof ActorLinkLists
-export type ActorLinks = Readonly<Partial<ActorLinkLists>>
+export interface ActorLinkedRecordIds {}
+export type ActorLinkName = keyof ActorLinkedRecordIds
+export type ActorLinks = Readonly<Partial<ActorLinkedRecordIds>>
 
 type Rules = ReturnType<UntypedAbility['rulesFor']>
 
@@ -51,7 +51,7 @@ export type Abilities = {
   units(...roles: Role[]): string[]
   /** The provinces in which the actor holds one of these roles, at whatever unit. */
   provinces(...roles: Role[]): string[]
-  /** Returns the IDs in one named list of records linked to the actor. See `LoadActorLinks`. */
+  /** Returns the IDs in one named list of records linked to the actor. See `ActorAccessListLoader`. */
   tied(to: ActorLinkName): string[]
   /** Lists the actor's mandates to decide on another's behalf, each with the units and provinces it covers. */
   mandates(): {mandate: Mandate; units: string[]; provinces: string[]}[]

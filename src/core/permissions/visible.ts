@@ -46,7 +46,7 @@ export const subqueryHasId = (ids: Expression<unknown>, id: string | Expression<
  * list page can read each filter's rows in order from an index. Returns null unless every permission rule has the form
  * `{field: value}` or `{field: {$in: [...]}}`; the caller must then use `visible`.
  */
-export const listPermissionBranches = <S extends Subject>(
+export const listPermissionRowFilters = <S extends Subject>(
   ability: Ability,
   action: Action<S>,
   subject: S,
@@ -78,7 +78,7 @@ const cachedPermittedValues = createObjectCache<Ability, PermittedValues>(100)
 function findPermittedValues(ability: Ability, action: Action, subject: Subject, field?: string): PermittedValues {
   const rules = ability.rulesFor(action, subject, field)
   if (rules.length > 0 && rules.every((rule) => !rule.inverted && !rule.conditions)) return 'all'
-  const found = listPermissionBranches(ability, action, subject, field)
+  const found = listPermissionRowFilters(ability, action, subject, field)
   if (!found) throw new Error(`${subject} cannot be listed by rules of another form`)
   return new Map(found.map(({field, values}) => [field, new Set(values)]))
 }
@@ -86,10 +86,10 @@ function findPermittedValues(ability: Ability, action: Action, subject: Subject,
 /**
  * Whether the ability allows the action (optionally for one field) on every row that has the `known` column values. Use
  * it for a single row, or for a handwritten SQL list of one unit.
- * @throws Error if the rules use other columns or a form that `listPermissionBranches` does not support, because the
+ * @throws Error if the rules use other columns or a form that `listPermissionRowFilters` does not support, because the
  * list could then show the wrong rows
  */
-export function canOnMatchingRows<S extends Subject>(
+export function canAccessAllMatchingRows<S extends Subject>(
   ability: Ability,
   action: Action<S>,
   subject: S,

@@ -1,7 +1,7 @@
 // Tells a duty that is overdue from one that was done late. Both have the outcome `breached`.
 import type {Day} from '#thai'
 import {
-  evaluateConditionWith,
+  evaluateConditionWithPredicate,
   isParameterReference,
   listRuleComparisons,
   type RuleComparison,
@@ -34,7 +34,10 @@ export function breachState(
   }
   const failed = failedComparisons(version, evaluation.reasons)
   const irreversible = exceededLimits(version.requires, failed).map(({leaf}) => leaf)
-  const isDone = evaluateConditionWith(version.requires, (leaf) => !failed.has(leaf) || irreversible.includes(leaf))
+  const isDone = evaluateConditionWithPredicate(
+    version.requires,
+    (leaf) => !failed.has(leaf) || irreversible.includes(leaf),
+  )
   // In a duty of several steps, an early step may have been late while the next step still has time.
   const awaitsNextStep = irreversible.length > 0 && evaluation.dueOn >= asOf
   if (isDone || awaitsNextStep) return irreversible.some((leaf) => isTimeLimit(version, leaf)) ? 'late' : 'past'
@@ -46,7 +49,7 @@ export function breachState(
  * `stated` holds the values that the message does mention. Returns the failed date comparison for each such action.
  * Messages often omit the completion date, because the same text is used while the action is still outstanding.
  */
-export function listLateDatesMissingFromMessage(
+export function listUnmentionedLateCompletions(
   rule: Rule,
   evaluation: Breach,
   stated: readonly RecordedFactValue[],
@@ -100,7 +103,7 @@ function exceededLimits(
   failed: ReadonlyMap<RuleComparison, EvaluationReason>,
   selectAlternatives = (alternatives: Failure[]) => alternatives,
 ): Failure[] {
-  if (evaluateConditionWith(condition, (leaf) => !failed.has(leaf))) return []
+  if (evaluateConditionWithPredicate(condition, (leaf) => !failed.has(leaf))) return []
   const limitsInPart = (part: RuleCondition) => exceededLimits(part, failed, selectAlternatives)
   if ('all' in condition) return condition.all.flatMap(limitsInPart)
   if ('any' in condition) return selectAlternatives(condition.any.flatMap(limitsInPart))

@@ -1,16 +1,16 @@
 // Conditions as they are written in a rule file, after the catalogue has checked them.
-import type {RecordedFactValue, RuleTerm} from './subject.ts'
+import type {RecordedFactValue, RuleFunctionDefinition} from './subject.ts'
 
 /**
  * A reference, in a rule condition, to one of three values: a fact (a field of the record being checked), the check
  * date `asOf`, or a term (a function whose arguments are in `params`).
  */
-export type FactReference = {fact: string; params?: Readonly<Record<string, TermArgument>>}
+export type FactReference = {fact: string; params?: Readonly<Record<string, RuleFunctionArgument>>}
 /**
  * An argument of a computed term: the name of a fact or parameter (the term determines which), a list of names, or
  * another term.
  */
-export type TermArgument = string | readonly string[] | FactReference
+export type RuleFunctionArgument = string | readonly string[] | FactReference
 export type Operand = RecordedFactValue | {parameter: string} | FactReference
 export type RuleComparison = FactReference & {operator: string; value: Operand}
 export type RuleCondition = {all: readonly RuleCondition[]} | {any: readonly RuleCondition[]} | RuleComparison
@@ -29,9 +29,14 @@ export function listRuleComparisons(condition: RuleCondition): RuleComparison[] 
 }
 
 /** Evaluates a condition, using `answer` to decide each of its comparisons. */
-export function evaluateConditionWith(condition: RuleCondition, answer: (leaf: RuleComparison) => boolean): boolean {
-  if ('all' in condition) return condition.all.every((each) => evaluateConditionWith(each, answer))
-  return 'any' in condition ? condition.any.some((each) => evaluateConditionWith(each, answer)) : answer(condition)
+export function evaluateConditionWithPredicate(
+  condition: RuleCondition,
+  answer: (leaf: RuleComparison) => boolean,
+): boolean {
+  if ('all' in condition) return condition.all.every((each) => evaluateConditionWithPredicate(each, answer))
+  return 'any' in condition
+    ? condition.any.some((each) => evaluateConditionWithPredicate(each, answer))
+    : answer(condition)
 }
 
 export const isFactReference = (operand: Operand): operand is FactReference =>
@@ -40,7 +45,7 @@ export const isFactReference = (operand: Operand): operand is FactReference =>
 export const isParameterReference = (operand: Operand): operand is {parameter: string} =>
   typeof operand === 'object' && operand !== null && 'parameter' in operand
 
-type Terms = Readonly<Record<string, RuleTerm>>
+type Terms = Readonly<Record<string, RuleFunctionDefinition>>
 
 /** The facts a comparison depends on, including those its terms are computed from. */
 export function listReferencedFacts({value, ...left}: {value?: Operand} & FactReference, terms: Terms): string[] {

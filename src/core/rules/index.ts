@@ -10,7 +10,7 @@ export {
 } from './catalogue-problem.ts'
 export {
   type ConditionalRuleDate,
-  evaluateConditionWith,
+  evaluateConditionWithPredicate,
   type FactReference,
   isFactReference,
   isParameterReference,
@@ -19,15 +19,15 @@ export {
   type Operand,
   type RuleComparison,
   type RuleCondition,
-  type TermArgument,
+  type RuleFunctionArgument,
 } from './condition.ts'
 export {percentRoundedDown} from './decimal.ts'
 export type {Evaluation, EvaluationReason, MissingRuleData} from './evaluation.ts'
 export type {RuleParametersAndEvaluator} from './law-numbers.ts'
 export {type Occurrence, recurringDutyDateFields} from './occurrence.ts'
 export {
-  type Certainty,
-  isUnconfirmedCertainty,
+  isLegalBasisUnconfirmed,
+  type LegalBasisCertainty,
   listRuleDateCalculations,
   listVersionConditions,
   type Outcome,
@@ -72,10 +72,10 @@ export {
   isNullableFact,
   listAllowedFactValues,
   type RecordedFactValue,
-  type RuleTerm,
+  type RuleFunctionDefinition,
+  type RuleFunctionParameter,
   type Subject,
   subjectMetadataKeys,
   type TermArgumentValues,
-  type TermParam,
 } from './subject.ts'
-export {builtInTerms} from './terms.ts'
+export {builtInRuleFunctions} from './terms.ts'

@@ -1,7 +1,7 @@
 import type {Deps, Reader} from '#core'
 import type {Day, Lang} from '#thai'
 import type {Evaluation} from './evaluation.ts'
-import type {Certainty, Outcome, RuleParameters, Severity} from './rule.ts'
+import type {LegalBasisCertainty, Outcome, RuleParameters, Severity} from './rule.ts'
 import type {Facts} from './subject.ts'
 
 /**
@@ -20,7 +20,7 @@ export type RuleParametersAndEvaluator = {
   judge(facts: Facts, lang: Lang): {outcome: Outcome; sentence: string}
   severity: Severity
   instrument: string
-  certainty: Certainty
+  certainty: LegalBasisCertainty
   href: string
 }
 

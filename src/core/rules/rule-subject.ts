@@ -1,7 +1,17 @@
 // The interface through which a module supplies its records to the compliance rules.
 
 import type {Expression} from 'kysely'
-import type {Ability, Caller, Deps, EventFilter, Permissions, Reader, RecordBatch, RecordedEvent, Role} from '#core'
+import type {
+  Ability,
+  Caller,
+  Deps,
+  EventFilter,
+  Permissions,
+  Reader,
+  RecordBatchSelector,
+  RecordedEvent,
+  Role,
+} from '#core'
 import type {Day} from '#thai'
 import type {Occurrence} from './occurrence.ts'
 import type {Facts, Subject} from './subject.ts'
@@ -28,7 +38,7 @@ export interface RuleSubject {
    * Loads the facts of a batch of records: those with the given IDs, or the next `limit` in ID order (fewer only at the
    * end). The facts are as of today or, as far as the records allow, as of the date `on`.
    */
-  facts(deps: Deps, which: RecordBatch, on?: Day | null): Promise<RuleRecord[]>
+  facts(deps: Deps, which: RecordBatchSelector, on?: Day | null): Promise<RuleRecord[]>
   /**
    * Finds the form in which a user can fix a failed or undecided compliance check. `fact` names the first value that is
    * missing or violates the rule.
@@ -125,8 +135,8 @@ export type RuleRecord = {
  * full, because a compliance check stops at the first short batch.
  */
 export async function readFilteredBatch<Row extends {id: string}, Kept>(
-  which: RecordBatch,
-  read: (which: RecordBatch) => Promise<Row[]>,
+  which: RecordBatchSelector,
+  read: (which: RecordBatchSelector) => Promise<Row[]>,
   keep: (rows: Row[]) => Kept[] | Promise<Kept[]>,
 ): Promise<Kept[]> {
   if ('ids' in which) return keep(await read(which))

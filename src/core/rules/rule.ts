@@ -2,7 +2,7 @@
 import {z} from 'zod'
 import {type Day, isDay} from '#thai'
 import type {ConditionalRuleDate, RuleCondition} from './condition.ts'
-import type {Bilingual, RuleTerm, Subject} from './subject.ts'
+import type {Bilingual, RuleFunctionDefinition, Subject} from './subject.ts'
 
 export const ruleAuthorities = [
   'comptroller-general',
@@ -29,9 +29,9 @@ export const ruleCertainties = [
 export const ruleSeverities = ['high', 'medium', 'low'] as const
 export const ruleOutcomes = ['met', 'due', 'breached', 'undecided', 'not-applicable'] as const
 
-export type Certainty = (typeof ruleCertainties)[number]
+export type LegalBasisCertainty = (typeof ruleCertainties)[number]
 /** Whether a rule's legal basis is unconfirmed, which must be shown wherever the rule is applied. */
-export const isUnconfirmedCertainty = (certainty: Certainty): boolean => !certainty.startsWith('confirmed')
+export const isLegalBasisUnconfirmed = (certainty: LegalBasisCertainty): boolean => !certainty.startsWith('confirmed')
 export type Severity = (typeof ruleSeverities)[number]
 export type Outcome = (typeof ruleOutcomes)[number]
 export type RuleParameters = Readonly<Record<string, number | string | readonly string[]>>
@@ -148,7 +148,7 @@ export type RuleVersion = {
   dueOn: readonly ConditionalRuleDate[]
   nextOn: readonly ConditionalRuleDate[]
   note: Bilingual | null
-  terms: Readonly<Record<string, RuleTerm>>
+  terms: Readonly<Record<string, RuleFunctionDefinition>>
   fingerprint: string
   /**
    * Parameters that used to be office settings, each with the date from which an approved rule change fixes its value.

@@ -2,7 +2,7 @@
 
 import {translator} from '#core'
 import {type Day, daysBetween, formatDay, formatInstant, isDay, isInstant, type Lang} from '#thai'
-import {listLateDatesMissingFromMessage} from './breach-state.ts'
+import {listUnmentionedLateCompletions} from './breach-state.ts'
 import type {RuleComparison} from './condition.ts'
 import type {Evaluation, EvaluationReason} from './evaluation.ts'
 import type {ExpectedComparison, Rule, RuleSentence} from './rule.ts'
@@ -27,7 +27,7 @@ export function formatResultSentence(rule: Rule, evaluation: Evaluation, lang: L
   const stated = [...template.matchAll(sentencePlaceholderPattern)].map(([, name = '']) =>
     resolvePlaceholder(name, evaluation),
   )
-  const lateDates = listLateDatesMissingFromMessage(rule, evaluation, stated).map(({fact, actual}) => {
+  const lateDates = listUnmentionedLateCompletions(rule, evaluation, stated).map(({fact, actual}) => {
     const label = (factNamed(fact)?.label[lang] ?? fact).replace(/^./, (initial) => initial.toUpperCase())
     return translator(lang)('rules.sentence.actDate', {label, day: formatFactValue(actual, lang)})
   })

@@ -49,10 +49,10 @@ export type Fact = Kind & {
 }
 
 /**
- * Declares one argument of a function that rule conditions can call (`RuleTerm`). `from` says where the value comes
+ * Declares one argument of a function that rule conditions can call (`RuleFunctionDefinition`). `from` says where the value comes
  * from: one fact or another function's result, several facts, or a parameter of the rule.
  */
-export type TermParam = {from: 'fact' | 'facts' | 'parameter'; type: FactType; optional?: true}
+export type RuleFunctionParameter = {from: 'fact' | 'facts' | 'parameter'; type: FactType; optional?: true}
 
 /**
  * A function that rule conditions can use to compute a value. `compute` receives the arguments written in the rule
@@ -60,9 +60,9 @@ export type TermParam = {from: 'fact' | 'facts' | 'parameter'; type: FactType; o
  * holiday table. `exactlyOne` lists arguments of which exactly one is required. `words` describes the term on a rule's
  * page, with arguments as `{{names}}`.
  */
-export type RuleTerm = {
+export type RuleFunctionDefinition = {
   gives: FactType
-  params: Record<string, TermParam>
+  params: Record<string, RuleFunctionParameter>
   exactlyOne?: readonly string[]
   words?: Bilingual
   compute(input: TermArgumentValues, calendar: Calendar): FactValue
@@ -74,7 +74,12 @@ export type TermArgumentValues = Record<string, RecordedFactValue | readonly Rec
  * A type of record that rules check, with its facts. `terms` are the computed values that its rules may use in addition
  * to the built-in ones.
  */
-export type Subject = {name: string; label: Bilingual; facts: Record<string, Fact>; terms?: Record<string, RuleTerm>}
+export type Subject = {
+  name: string
+  label: Bilingual
+  facts: Record<string, Fact>
+  terms?: Record<string, RuleFunctionDefinition>
+}
 
 /** The day of the check, which every rule may name like a fact. */
 const asOfFact: Fact = {type: 'date', plan: true, label: {th: 'วันที่ตรวจสอบ', en: 'day of the check'}}

@@ -2,14 +2,14 @@
 // terms to its subject.
 import {addDays, addMonths, addWorkingDays, addYears, type Day, firstWorkingDay as rolled} from '#thai'
 import {sumDecimals} from './decimal.ts'
-import type {RuleTerm} from './subject.ts'
+import type {RuleFunctionDefinition} from './subject.ts'
 
 /**
  * The day that lies a given period after another, counted as in s.64 of the Administrative Procedure Act (DY-01): the
  * first day is not counted, months end on the same day or the month's last, and the result never moves because of a
  * holiday (DY-02).
  */
-const later: RuleTerm = {
+const later: RuleFunctionDefinition = {
   gives: 'date',
   params: {
     than: {from: 'fact', type: 'date'},
@@ -29,14 +29,14 @@ const later: RuleTerm = {
 }
 
 /** The sum of several numbers, as exact decimals. */
-const sum: RuleTerm = {
+const sum: RuleFunctionDefinition = {
   gives: 'number',
   params: {of: {from: 'facts', type: 'number'}},
   compute: (input) => sumDecimals(input.of as number[]),
 }
 
 /** The day before a date, such as the last day before a new period begins. */
-const dayBefore: RuleTerm = {
+const dayBefore: RuleFunctionDefinition = {
   gives: 'date',
   params: {day: {from: 'fact', type: 'date'}},
   compute: ({day}) => addDays(day as Day, -1),
@@ -46,11 +46,16 @@ const dayBefore: RuleTerm = {
  * The date itself if it is a working day, or else the next working day. A person's deadline moves off a holiday in this
  * way (DY-03).
  */
-const firstWorkingDay: RuleTerm = {
+const firstWorkingDay: RuleFunctionDefinition = {
   gives: 'date',
   params: {from: {from: 'fact', type: 'date'}},
   words: {th: '{{from}} หรือวันทำการถัดไปหากตรงกับวันหยุด', en: '{{from}}, or the next working day if that is a holiday'},
   compute: ({from}, calendar) => rolled(from as Day, calendar) ?? undefined,
 }
 
-export const builtInTerms: Readonly<Record<string, RuleTerm>> = {later, dayBefore, firstWorkingDay, sum}
+export const builtInRuleFunctions: Readonly<Record<string, RuleFunctionDefinition>> = {
+  later,
+  dayBefore,
+  firstWorkingDay,
+  sum,
+}

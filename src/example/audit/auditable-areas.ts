@@ -17,7 +17,13 @@ export type DemoAuditableArea = {
   reason: string
 }
 
-export const factorOrder: readonly RiskFactorKey[] = ['strategy', 'operations', 'finance', 'compliance', 'knowledge']
+export const orderedRiskFactorKeys: readonly RiskFactorKey[] = [
+  'strategy',
+  'operations',
+  'finance',
+  'compliance',
+  'knowledge',
+]
 
 const scoresByAuditor = (chief: Scores, auditor: Scores = chief) => ({'chief-auditor': chief, auditor})
 

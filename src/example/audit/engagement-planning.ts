@@ -11,7 +11,7 @@ import {
   planEngagement,
   recordConsultingAgreement,
 } from '#modules/audit/fieldwork/engagement/engagement.actions.ts'
-import {readEngagementFile} from '#modules/audit/fieldwork/engagement/read-engagement.ts'
+import {readEngagementWithRelatedRecords} from '#modules/audit/fieldwork/engagement/read-engagement.ts'
 import {issueNotice} from '#modules/audit/fieldwork/engagement/step.actions.ts'
 import {addProcedure} from '#modules/audit/fieldwork/programme/procedure.actions.ts'
 import {reviewProgramme, submitProgramme} from '#modules/audit/fieldwork/programme/programme-review.actions.ts'
@@ -164,7 +164,7 @@ function addProgrammeSteps(scenario: EngagementScenario): void {
   })
   if (scenario.reaches('programme-approved'))
     put(-12, 'chief-auditor', async (tx) => {
-      const file = await readEngagementFile(tx.db, await lockScenarioEngagement(tx, scenario), tx.today)
+      const file = await readEngagementWithRelatedRecords(tx.db, await lockScenarioEngagement(tx, scenario), tx.today)
       const note = workText.planning.programmeApproval
       await reviewProgramme(tx, ids.engagement, {note, checks: [], content: programmeFingerprint(file)})
     })

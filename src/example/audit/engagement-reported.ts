@@ -12,7 +12,7 @@ import {recordDistribution} from '#modules/audit/fieldwork/report/distribution.a
 import {
   proposeEngagementReport,
   saveEngagementReport,
-  saveReportOrder,
+  saveOrderProposedInReport,
 } from '#modules/audit/fieldwork/report/report.actions.ts'
 import {draftOrderFromFinding} from '#modules/audit/fieldwork/report/report.ts'
 import {reportFindingProgress, requestFindingExtension} from '#modules/audit/follow-up/auditee/response.actions.ts'
@@ -70,7 +70,7 @@ export function addFinalReportSteps(scenario: EngagementScenario): void {
     })
     const [first] = await listEngagementFindings(tx.db, ids.engagement)
     if (story.order && first)
-      await saveReportOrder(
+      await saveOrderProposedInReport(
         tx,
         ids.engagement,
         {...draftOrderFromFinding(first, null, tx.today), what: story.order},

@@ -25,7 +25,7 @@ import {currentYearEngagements} from './engagement-stories-now.ts'
 import {specialOrderEngagements} from './engagement-stories-ordered.ts'
 import {pastYearEngagements} from './engagement-stories-past.ts'
 import {seedExternalFindings, seedProcedureLibrary} from './other-findings.ts'
-import {planInForceOn, planReductionStep} from './planning.ts'
+import {buildPlanReductionDemoStep, planInForceOn} from './planning.ts'
 import {seedExpertReferral, seedTortCases} from './torts.ts'
 
 export async function seedEngagements(deps: Deps): Promise<void> {
@@ -41,7 +41,7 @@ export async function seedEngagements(deps: Deps): Promise<void> {
   const steps: DatedStep[] = [
     ...annualReportSteps(deps, year - 2),
     ...annualReportSteps(deps, year - 1),
-    planReductionStep(deps, year - 1),
+    buildPlanReductionDemoStep(deps, year - 1),
   ]
   for (const [at, story] of [
     ...pastYearEngagements(year),

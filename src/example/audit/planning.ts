@@ -41,7 +41,7 @@ import {storeFile} from '#services/files'
 import {confirmMandate, recordMandate} from '#services/mandates'
 import {addDays, type Day, fiscalYearEnd, fiscalYearOf, fiscalYearStart} from '#thai'
 import {type AccountRunner, createBackdatedRunner, hasDateArrived} from '../acting.ts'
-import {charterText, demoAuditableAreas, demoPlanItems, factorOrder} from './auditable-areas.ts'
+import {charterText, demoAuditableAreas, demoPlanItems, orderedRiskFactorKeys} from './auditable-areas.ts'
 import type {DatedStep} from './engagement-scenario.ts'
 import {planningText as text} from './texts/index.ts'
 
@@ -65,8 +65,8 @@ async function seedRiskAssessment(deps: Deps, year: number, day: Day): Promise<v
         const scores = thing.scores[account].map((score, at) =>
           years > 0 && at === 1 && score < 3 ? score + 1 : score,
         )
-        const byFactor = Object.fromEntries(factorOrder.map((key, at) => [key, scores[at] ?? 1]))
-        const input = byFactor as Record<(typeof factorOrder)[number], number>
+        const byFactor = Object.fromEntries(orderedRiskFactorKeys.map((key, at) => [key, scores[at] ?? 1]))
+        const input = byFactor as Record<(typeof orderedRiskFactorKeys)[number], number>
         await scoreAuditableArea(tx, row.id, {...input, reason: thing.reason, evidence: null})
       }
     })
@@ -328,7 +328,7 @@ const reason = text.plan.revisionReason
  * Returns the step in which, after a flood, the governor approves a new version of the plan without its last two
  * audits.
  */
-export function planReductionStep(deps: Deps, year: number): DatedStep {
+export function buildPlanReductionDemoStep(deps: Deps, year: number): DatedStep {
   const on = addDays(fiscalYearEnd(year), -90)
   const act = createBackdatedRunner(deps, on)
   async function does() {

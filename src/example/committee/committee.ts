@@ -17,7 +17,7 @@ type Seat = Partial<NewMember> & {way: MemberSource; capacity: string}
 
 type SeedContext = {deps: Deps; caller: Caller; unitId: string; today: Day}
 
-export async function committeesDemo(deps: Deps): Promise<void> {
+export async function seedDemoCommittees(deps: Deps): Promise<void> {
   const caller = await loadDemoCallerByUsername(deps, 'secretary')
   const {id: unitId} = await deps.db
     .selectFrom('unit')

@@ -99,7 +99,7 @@ async function onDay<T>(
   return transact({...deps, clock: fixedInstantClock(day, `${day}T${hour}:00.000Z`)}, caller, act)
 }
 
-export async function meetingsDemo(deps: Deps): Promise<void> {
+export async function seedCommitteeMeetings(deps: Deps): Promise<void> {
   const caller = await loadDemoCallerByUsername(deps, 'secretary')
   const committees = await listPermittedCommittees(deps.db, caller.ability, 'edit')
   const house = (kind: string): MeetingContext => {
@@ -314,7 +314,7 @@ async function seedScreeningMeeting(house: MeetingContext, today: Day): Promise<
 /** The closing paragraph of the example's minutes. */
 const closing = text.closing
 
-export async function minutesDemo(deps: Deps): Promise<void> {
+export async function seedDemoMinutes(deps: Deps): Promise<void> {
   const caller = await loadDemoCallerByUsername(deps, 'secretary')
   const ended = await deps.db.selectFrom('meeting').selectAll().where('state', '=', 'ended').orderBy('heldOn').execute()
   const byCommittee = Map.groupBy(ended, ({committeeId}) => committeeId)

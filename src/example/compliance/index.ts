@@ -11,7 +11,7 @@ import {calculateDraftImpact} from '#modules/compliance/change/impact.actions.ts
 import {buildRuleFromPattern} from '#modules/compliance/change/patterns.ts'
 import {requestException} from '#modules/compliance/follow-up/exception.actions.ts'
 import {assignResult, recordResultExplanation} from '#modules/compliance/follow-up/follow-up.actions.ts'
-import {makeForecast} from '#modules/compliance/forecast/make-forecast.ts'
+import {ensureBreachForecastStored} from '#modules/compliance/forecast/make-forecast.ts'
 import {findOpenAccountId} from '#services/accounts'
 import {signApprovalRequest} from '#services/approvals'
 import {addDays, addYears, fiscalYearEnd, fiscalYearOf} from '#thai'
@@ -35,7 +35,7 @@ export async function demo(deps: Deps): Promise<void> {
   const year = fiscalYearOf(today)
   for (const before of [year - 2, year - 1]) await runComplianceCheck(deps, {asOf: fiscalYearEnd(before)})
   await followUp(deps)
-  await makeForecast(deps)
+  await ensureBreachForecastStored(deps)
   await draftOwnRule(deps)
   await signLastStatement(deps)
 }

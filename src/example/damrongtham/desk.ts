@@ -3,10 +3,10 @@
 
 import {type Caller, type Deps, transact} from '#core'
 import {enterMatter} from '#modules/damrongtham/entry/entry.actions.ts'
-import {buildOfficeListFields, newMatterFields} from '#modules/damrongtham/entry/entry.fields.ts'
+import {buildMatterClassificationSelects, newMatterFields} from '#modules/damrongtham/entry/entry.fields.ts'
 import {buildMatterChoices} from '#modules/damrongtham/entry/entry.ts'
 import {joinMatters} from '#modules/damrongtham/joining/joining.actions.ts'
-import {loadCentreLists} from '#modules/damrongtham/lists.ts'
+import {loadCentreOptionLists} from '#modules/damrongtham/lists.ts'
 import {matterNumber} from '#modules/damrongtham/matter/matter.ts'
 import {revealPetitioner} from '#modules/damrongtham/petitioner/petitioner.actions.ts'
 import {redactMatter} from '#modules/damrongtham/redaction/redaction.actions.ts'
@@ -33,7 +33,7 @@ export const seedFrontDeskPetitions = (deps: Deps, head: Caller, unitId: string)
   transact(deps, head, async (tx) => {
     const fields = {
       ...newMatterFields,
-      ...buildOfficeListFields(buildMatterChoices(await loadCentreLists(tx.db, tx.today))),
+      ...buildMatterClassificationSelects(buildMatterChoices(await loadCentreOptionLists(tx.db, tx.today))),
     }
     const enter = async (more = {}) =>
       (await enterMatter(tx, deps, unitId, parseFields(fields, {...letter, ...more}))).matter

@@ -10,7 +10,7 @@ import {
   postponeOuting,
   recordOutingResults,
 } from '#modules/damrongtham/mobile/outing.actions.ts'
-import {serviceKey} from '#modules/damrongtham/mobile/outing.ts'
+import {deriveServiceFormKey} from '#modules/damrongtham/mobile/outing.ts'
 import {addDays} from '#thai'
 import {fieldText as text} from './texts/index.ts'
 
@@ -36,7 +36,7 @@ async function outingsDemo(tx: Tx, unitId: string): Promise<void> {
       await postponeOuting(tx, id, {version, onDay: addDays(tx.today, 21), why: text.outing.postponement})
     else if (days < 0) {
       const counts = {ให้คำปรึกษากฎหมาย: 12, ทะเบียนและบัตร: 20 - days / 7, สุขภาพ: 45}
-      const served = Object.entries(counts).map(([service, count]) => ({key: serviceKey(service), count}))
+      const served = Object.entries(counts).map(([service, count]) => ({key: deriveServiceFormKey(service), count}))
       await recordOutingResults(tx, id, {version, people: 70 - days / 7, served, remarks: null, ...noPictures})
     }
   }

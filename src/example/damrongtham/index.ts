@@ -2,7 +2,7 @@
 // spread over the last fiscal year and this one.
 
 import {type Caller, consoleActor, type Deps, transact} from '#core'
-import {type CentreLists, loadCentreLists} from '#modules/damrongtham/lists.ts'
+import {type CentreLists, loadCentreOptionLists} from '#modules/damrongtham/lists.ts'
 import {createMatter} from '#modules/damrongtham/matter/matter.actions.ts'
 import {matters} from '#modules/damrongtham/matter/matter.store.ts'
 import {endMatter} from '#modules/damrongtham/notification/closing.actions.ts'
@@ -120,7 +120,7 @@ export async function demo(deps: Deps): Promise<void> {
   const unitId = (await findUnitByName(deps.db, 'จ.มห'))?.id ?? ''
   const officer = await loadDemoCallerByUsername(deps, 'centre-officer')
   const head = await loadDemoCallerByUsername(deps, 'centre-head')
-  const lists = await loadCentreLists(deps.db, today)
+  const lists = await loadCentreOptionLists(deps.db, today)
   const planned = Array.from({length: matterCount}, (_, at) => matterAt(at, today, lists))
   await seedExpiredMatters(deps, head, unitId, lists)
   const examples: DemoMatter[] = []

@@ -3,7 +3,7 @@
 
 import type {Deps, Tx} from '#core'
 import {
-  publishManual,
+  publishPermitManual,
   receivePermitRequest,
   recordPermitStep,
 } from '#modules/damrongtham/permission/permission.actions.ts'
@@ -18,7 +18,7 @@ const steps = text.steps
 export async function seedPermitApplications(tx: Tx, deps: Deps): Promise<void> {
   const ago = (days: number) => addDays(tx.today, -days)
   const manual = (title: string, agency: string, days: string, fee: string) =>
-    publishManual(
+    publishPermitManual(
       {...tx, today: ago(90)},
       parseFields(manualFields, {title, agency, steps, papers: documents.join('\n'), days, fee}),
     )

@@ -2,7 +2,11 @@
 
 import {type Actor, type Deps, type Tx, transact} from '#core'
 import {fixedInstantClock} from '#lib'
-import {nominateParticipants, planCourse, recordCourseResults} from '#modules/development/course/course.actions.ts'
+import {
+  addCourseToDevelopmentPlan,
+  nominateParticipants,
+  recordCourseResults,
+} from '#modules/development/course/course.actions.ts'
 import {listCourseParticipants} from '#modules/development/course/course.store.ts'
 import {loadOfficialSummaries} from '#modules/development/names.store.ts'
 import {
@@ -79,7 +83,7 @@ export async function seedCoursesAndDevelopmentPlans(deps: Deps): Promise<void> 
       const id = await by(hr, addDays(start, 35), async (tx) => {
         const session = {organiser: null, letter: null, trainingKind: 'course', startsOn, endsOn, hours: 18} as const
         const more = {venue: null, audience: text.audience, places: 20, budget, funds: null}
-        const id = await planCourse(tx, unitId, {...course, ...session, ...more})
+        const id = await addCourseToDevelopmentPlan(tx, unitId, {...course, ...session, ...more})
         if (endsOn < today) await nominateParticipants(tx, id, [], names.join('\n'))
         return id
       })

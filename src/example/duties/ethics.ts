@@ -18,7 +18,7 @@ import {findOpenDecision, signApprovalRequest} from '#services/approvals'
 import {addDays, type Day, fiscalYearEnd, fiscalYearStart} from '#thai'
 import {hasDateArrived} from '../acting.ts'
 import {ethicsText as text} from './texts/index.ts'
-import {runnerForAccount, seedDutyYears} from './years.ts'
+import {createDatedAccountActionRunner, seedDutyYears} from './years.ts'
 
 const activities = [
   [69, 'clean-thailand', text.activities.antiCorruptionDay, 420, 650],
@@ -27,10 +27,10 @@ const activities = [
 ] as const
 
 async function approveDocument(all: Deps, dutyId: string, kind: EthicsDocumentKind, day: Day): Promise<void> {
-  await runnerForAccount(all, 'hr-officer')(day, (tx, deps) =>
+  await createDatedAccountActionRunner(all, 'hr-officer')(day, (tx, deps) =>
     proposeEthicsDocument(tx, deps, dutyId, kind, {route: 'governor', note: null}),
   )
-  await runnerForAccount(all, 'governor')(day, async (tx, deps) => {
+  await createDatedAccountActionRunner(all, 'governor')(day, async (tx, deps) => {
     const request = await findOpenDecision(tx.db, dutySubject, dutyId)
     if (request)
       await signApprovalRequest(tx, deps, request.id, {
@@ -43,8 +43,8 @@ async function approveDocument(all: Deps, dutyId: string, kind: EthicsDocumentKi
 }
 
 export async function seedEthicsRecords(all: Deps): Promise<void> {
-  const hr = runnerForAccount(all, 'hr-officer')
-  const official = runnerForAccount(all, 'official')
+  const hr = createDatedAccountActionRunner(all, 'hr-officer')
+  const official = createDatedAccountActionRunner(all, 'official')
   const today = all.clock.today()
   const {officialId} = await loadActorByUsername(all, 'unit-contact')
   await seedDutyYears(all, 'ethics', 'hr-officer', async ({id, unitId, fiscalYear}: DutyTable) => {

@@ -21,7 +21,7 @@ import {closeDuty, openDuty} from '#modules/duties/year/year.actions.ts'
 import {findUnitByName} from '#modules/personnel'
 import {fiscalYearOf} from '#thai'
 import {opennessText as text} from './texts/index.ts'
-import {runnerForAccount} from './years.ts'
+import {createDatedAccountActionRunner} from './years.ts'
 
 const hr = text.owners.humanResources
 const strategy = text.owners.strategy
@@ -88,7 +88,7 @@ async function plan(tx: Tx, unitId: string, fiscalYear: number, today: string): 
 }
 
 export async function seedTransparencyDisclosures(all: Deps): Promise<void> {
-  const on = runnerForAccount(all, 'hr-officer')
+  const on = createDatedAccountActionRunner(all, 'hr-officer')
   const today = all.clock.today()
   const now = fiscalYearOf(today)
   const unitId = (await findUnitByName(all.db, 'จ.มห'))?.id ?? ''

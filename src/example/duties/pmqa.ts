@@ -20,7 +20,7 @@ import {findOpenDecision, signApprovalRequest} from '#services/approvals'
 import {addDays, fiscalYearOf, fiscalYearStart} from '#thai'
 import {capDateAtToday} from '../acting.ts'
 import {pmqaText as text} from './texts/index.ts'
-import {runnerForAccount} from './years.ts'
+import {createDatedAccountActionRunner} from './years.ts'
 
 /** Answers the first `maxTaskItems` items. `met` returns the number of check points met for the item at an index. */
 async function answerItems(tx: Tx, deps: Deps, id: string, maxItems: number, met: (at: number) => number) {
@@ -47,7 +47,7 @@ async function answerItems(tx: Tx, deps: Deps, id: string, maxItems: number, met
 }
 
 export async function seedPmqaAssessments(all: Deps): Promise<void> {
-  const hr = runnerForAccount(all, 'hr-officer')
+  const hr = createDatedAccountActionRunner(all, 'hr-officer')
   const today = all.clock.today()
   const year = fiscalYearOf(today)
   const unitId = (await findUnitByName(all.db, 'จ.มห'))?.id ?? ''
@@ -76,7 +76,7 @@ export async function seedPmqaAssessments(all: Deps): Promise<void> {
     ['head-of-office', 'agree'],
     ['governor', 'approve'],
   ] as const)
-    await runnerForAccount(all, account)(day(7), async (tx, deps) => {
+    await createDatedAccountActionRunner(all, account)(day(7), async (tx, deps) => {
       const approvalRequest = await findOpenDecision(tx.db, dutySubject, last)
       if (approvalRequest)
         await signApprovalRequest(tx, deps, approvalRequest.id, {

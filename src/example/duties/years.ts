@@ -12,7 +12,7 @@ import {addDays, addMonths, type Day, fiscalYearOf, fiscalYearStart} from '#thai
 import {capDateAtToday, depsOnDate, hasDateArrived, loadDemoCallerByUsername} from '../acting.ts'
 
 /** Acts as an account of the example on a day. */
-export const runnerForAccount =
+export const createDatedAccountActionRunner =
   (all: Deps, account: string) =>
   async <T>(day: Day, act: (tx: Tx, deps: Deps) => Promise<T>): Promise<T> => {
     const deps = depsOnDate(all, day)
@@ -46,7 +46,7 @@ export async function seedDutyYears(
   account: string,
   fill?: (duty: DutyTable) => Promise<unknown>,
 ): Promise<{last: string; now: string}> {
-  const on = runnerForAccount(all, account)
+  const on = createDatedAccountActionRunner(all, account)
   const today = all.clock.today()
   const year = fiscalYearOf(today)
   const unitId = (await findUnitByName(all.db, 'จ.มห'))?.id ?? ''

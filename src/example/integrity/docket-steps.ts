@@ -116,7 +116,7 @@ export const docketFormStep =
  * Returns a seeding step that records a disciplinary charge. The alleged misconduct is dated `actDaysBefore` days
  * earlier, and that date is prepended to the text describing its time and place.
  */
-export const datedChargeStep =
+export const createDisciplinaryChargeStep =
   (actDaysBefore: number, typed: Record<string, string>): DemoDocketStep =>
   (scene) => {
     const day = formatDay(addDays(today(scene), -actDaysBefore), exampleLang, 'long')

@@ -4,8 +4,8 @@ import {
   complaintAcceptedStep,
   complaintAcknowledgementStep,
   complaintEntryStep,
+  createDisciplinaryChargeStep,
   type DocketScenario,
-  datedChargeStep,
   docketFormStep,
   handDeliveryInput,
 } from './docket-steps.ts'
@@ -68,7 +68,7 @@ const pendingChargeCase: DocketScenario = [
   [7, approvedDocketStep('grounds-decided', {grounds: 'minor', words: text.rudeness.grounds})],
   [
     3,
-    datedChargeStep(28, {
+    createDisciplinaryChargeStep(28, {
       act: text.rudeness.charge.act,
       whenWhere: text.rudeness.charge.whenWhere,
       section: text.rudeness.charge.section,

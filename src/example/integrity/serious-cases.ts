@@ -7,9 +7,9 @@ import {
   complaintAcceptedStep,
   complaintAcknowledgementStep,
   complaintEntryStep,
+  createDisciplinaryChargeStep,
   type DemoDocketStep,
   type DocketScenario,
-  datedChargeStep,
   docketFormStep,
   handDeliveryInput,
   publicComplaintStep,
@@ -66,7 +66,7 @@ const appealWon: DocketScenario = [
   [
     471,
     meeting('charge', seriousCasesText.survey.chargeMeeting),
-    datedChargeStep(140, {
+    createDisciplinaryChargeStep(140, {
       act: seriousCasesText.survey.charge.act,
       whenWhere: seriousCasesText.survey.charge.whenWhere,
       section: seriousCasesText.survey.charge.section,

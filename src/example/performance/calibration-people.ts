@@ -4,15 +4,15 @@ import {acknowledgeAppraisal, reviewAppraisal} from '#modules/performance/apprai
 import {
   saveAppraisalIndicators,
   saveAppraisalSelfAssessment,
-  scoreAppraisalShare,
+  scoreAppraisalSegment,
 } from '#modules/performance/appraisal/share.actions.ts'
 import type {AppraisalRoundTable} from '#modules/performance/appraisal/tables.ts'
 import {loadActorByUsername} from '#services/accounts'
 import {buildDemoCaller} from '../acting.ts'
 import {
   type DemoAppraisalSegment,
+  listAppraisalsAwaitingRole,
   listDemoAppraisalSegments,
-  listFormsAwaiting,
   mapItemIdsByAppraisalSegment,
 } from './calibration.store.ts'
 import {appraisalsText as text} from './texts/index.ts'
@@ -97,7 +97,7 @@ export async function seedAppraisalScores(deps: Deps, round: AppraisalRoundTable
           level: Math.min(500, level + ((place % 3) - 1) * 15),
           note: null,
         }))
-        await scoreAppraisalShare(
+        await scoreAppraisalSegment(
           tx,
           {appraisalId, shareId},
           {levels: itemLevels, comment: null, finished: true, version},
@@ -110,7 +110,7 @@ export async function seedAppraisalScores(deps: Deps, round: AppraisalRoundTable
 /** Has all reviewers agree with the scores, starting with the nearest superior. */
 export async function seedAppraisalReviews(deps: Deps, round: AppraisalRoundTable): Promise<void> {
   for (const place of ['reviewer', 'upper'] as const) {
-    const forms = await listFormsAwaiting(deps.db, round.id, place)
+    const forms = await listAppraisalsAwaitingRole(deps.db, round.id, place)
     for (const own of Map.groupBy(forms, ({superiorId}) => superiorId ?? '').values()) {
       const [{superiorId, superiorName} = {superiorId: null, superiorName: ''}] = own
       await runAsOfficial(deps, {officialId: superiorId, office: null, name: superiorName}, async (tx) => {
@@ -122,7 +122,7 @@ export async function seedAppraisalReviews(deps: Deps, round: AppraisalRoundTabl
 
 /** Most officials acknowledge their result within days. */
 export async function seedResultAcknowledgements(deps: Deps, round: AppraisalRoundTable): Promise<void> {
-  const forms = await listFormsAwaiting(deps.db, round.id, 'official')
+  const forms = await listAppraisalsAwaitingRole(deps.db, round.id, 'official')
   for (const {id, version, superiorId, superiorName} of forms.slice(0, 40))
     await runAsOfficial(deps, {officialId: superiorId, office: null, name: superiorName}, (tx) =>
       acknowledgeAppraisal(tx, id, version),

@@ -65,7 +65,11 @@ const states = {reviewer: 'scored', upper: 'forwarded', official: 'told'} as con
  * Lists the appraisal forms that await a reviewer, an upper reviewer or the official, with that person. A form with no
  * such person awaits the governor.
  */
-export async function listFormsAwaiting(db: Reader, roundId: string, place: 'reviewer' | 'upper' | 'official') {
+export async function listAppraisalsAwaitingRole(
+  db: Reader,
+  roundId: string,
+  place: 'reviewer' | 'upper' | 'official',
+) {
   const rows = await db
     .selectFrom('appraisal')
     .leftJoin('official', 'official.id', `appraisal.${place}Id`)

@@ -4,7 +4,7 @@ import {listRecentHeldMeetings} from '#modules/committee'
 import {releaseAppraisalResults} from '#modules/performance/appraisal/appraisal.actions.ts'
 import {createRoundAppraisals} from '#modules/performance/appraisal/forms.actions.ts'
 import type {AppraisalRoundTable} from '#modules/performance/appraisal/tables.ts'
-import {publishHonours} from '#modules/performance/calibration/honours/index.ts'
+import {publishTopRatedOfficials} from '#modules/performance/calibration/honours/index.ts'
 import {sendAppraisalReminders} from '#modules/performance/calibration/progress/index.ts'
 import {
   assignScreeningCommittee,
@@ -103,7 +103,7 @@ async function seedFinishedRound(deps: Deps, round: AppraisalRoundTable): Promis
 /** Publishes the names of officials with the upper grades. */
 function publishTopRatings(deps: Deps, {id, number, fiscalYear}: AppraisalRoundTable): Promise<unknown> {
   const input = {publishedOn: deps.clock.today(), number: `${number + 60}/${fiscalYear}`, percents: [], version: 0}
-  return runAsAccount(deps, 'hr-head', (tx) => publishHonours(tx, deps, id, input))
+  return runAsAccount(deps, 'hr-head', (tx) => publishTopRatedOfficials(tx, deps, id, input))
 }
 
 /** Seeds a round in progress: two appraisers in three have agreed the indicators, and the others have been reminded. */

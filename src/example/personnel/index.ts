@@ -9,7 +9,7 @@ import {correctOfficial, createOfficial} from '#modules/personnel/official/offic
 import {findVisibleOfficial} from '#modules/personnel/official/official-file.store.ts'
 import {saveRosterList} from '#modules/personnel/roster/roster.actions.ts'
 import {allUnits, unitRows} from '#modules/personnel/unit/unit.store.ts'
-import {isGroup} from '#modules/personnel/unit/unit.ts'
+import {isSubunitWithinOffice} from '#modules/personnel/unit/unit.ts'
 import {addDays, addMonths, type Day} from '#thai'
 import {loadDemoCallerByUsername} from '../acting.ts'
 import {seedPersonnelFileEntries} from './entry.ts'
@@ -99,7 +99,7 @@ export async function demo(deps: Deps): Promise<void> {
 /** Seeds the offices' telephone numbers for the directory, and an HR officer's saved list. */
 async function rosterDemo(deps: Deps, caller: Caller): Promise<void> {
   // The last office is left without a telephone number.
-  const offices = (await allUnits(deps.db)).filter((unit) => !isGroup(unit)).slice(0, -1)
+  const offices = (await allUnits(deps.db)).filter((unit) => !isSubunitWithinOffice(unit)).slice(0, -1)
   await transact(deps, caller, async (tx) => {
     for (const [at, unit] of offices.entries())
       await unitRows.change(tx, unit, {phone: `0 4200 0${100 + at}`}, 'corrected', {unitId: unit.id})

@@ -3,7 +3,7 @@ import type {Deps} from '#core'
 import {findOfficialByNationalId} from '#modules/personnel'
 import {decideLeave, recordLeave, requestLeave} from '#modules/personnel/leave/leave.actions.ts'
 import type {LeaveInput} from '#modules/personnel/leave/leave.fields.ts'
-import {findFiscalHalfYear, fiscalPeriod, type LeaveKind} from '#modules/personnel/leave/leave.ts'
+import {findFiscalHalfYear, getFiscalYearDateRange, type LeaveKind} from '#modules/personnel/leave/leave.ts'
 import {saveLeaveTotal} from '#modules/personnel/leave/totals.actions.ts'
 import {holidayCalendar} from '#services/settings'
 import {addWorkingDays, type Day, fiscalYearOf} from '#thai'
@@ -26,7 +26,7 @@ const totalAt = (at: number) => ({
 
 async function seedLeaveTotals(deps: Deps): Promise<void> {
   const today = deps.clock.today()
-  const {from: halfYearFrom, to} = findFiscalHalfYear(fiscalPeriod(fiscalYearOf(today) - 1).to)
+  const {from: halfYearFrom, to} = findFiscalHalfYear(getFiscalYearDateRange(fiscalYearOf(today) - 1).to)
   const officials = await deps.db
     .selectFrom('official')
     .select(['id', 'firstName', 'surname'])

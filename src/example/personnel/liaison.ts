@@ -3,11 +3,11 @@
 
 import {type Caller, type Deps, transact} from '#core'
 import {newId} from '#lib'
-import {leftService, tryDecryptNationalId} from '#modules/personnel'
+import {leftServiceStatus, tryDecryptNationalId} from '#modules/personnel'
 import {createComparisonUploadHandler} from '#modules/personnel/liaison/comparison.actions.ts'
 import {listOfficialsToCompare, selectDifferences} from '#modules/personnel/liaison/comparison.store.ts'
 import {decideDifferences, markOrdersEnteredExternally} from '#modules/personnel/liaison/difference.actions.ts'
-import {listOrdersForExternalEntry} from '#modules/personnel/liaison/keying.store.ts'
+import {listOrdersAwaitingDataEntry} from '#modules/personnel/liaison/keying.store.ts'
 import {answerCommissionLetter, saveCommissionLetter} from '#modules/personnel/liaison/letter.actions.ts'
 import {parseTableFile} from '#services/imports'
 import {addDays} from '#thai'
@@ -17,7 +17,7 @@ import {filesText as text} from './texts/index.ts'
 /** The people of one unit as DPIS has them: one is missing, two have an older salary, one another surname. */
 async function buildDpisExport({db, keys}: Deps, {ability, actor}: Caller): Promise<Uint8Array> {
   const all = sortByThaiName(await listOfficialsToCompare(db, ability)).filter(
-    (row) => row.status !== leftService && row.id !== actor.officialId,
+    (row) => row.status !== leftServiceStatus && row.id !== actor.officialId,
   )
   const [largest = []] = [...Map.groupBy(all, ({unitId}) => unitId).values()].sort((a, b) => b.length - a.length)
   const rows = largest.slice(1).map((row, at) => {
@@ -43,7 +43,7 @@ export async function seedCivilServiceLiaisonRecords(deps: Deps, caller: Caller)
     await intake.take(tx, {id, name: text.liaison.exportFile, again: false}, table)
     const first = await selectDifferences(tx.db, tx.ability, {comparisonId: id, state: 'open'}).executeTakeFirst()
     if (first) await decideDifferences(tx, deps.keys, id, null, {right: 'ours', since: null, ticks: {ids: [first.id]}})
-    const older = (await listOrdersForExternalEntry(tx.db, tx.ability)).slice(0, -3).map((order) => order.id)
+    const older = (await listOrdersAwaitingDataEntry(tx.db, tx.ability)).slice(0, -3).map((order) => order.id)
     if (older.length > 0) await markOrdersEnteredExternally(tx, {ids: older})
     const letter = (number: string, title: string, days: number) =>
       saveCommissionLetter(tx, null, {number, title, datedOn: ago(days), dueOn: ago(days - 30), files: [], version: 0})

@@ -109,12 +109,12 @@ export const seedRecordedOrder = (
   order: RecordedOrder,
   lines: readonly NewOrderLine[],
 ): Promise<string> =>
-  seedRecordedOrderWith(context, order, async (tx, id) => {
+  seedOrderWithCustomLines(context, order, async (tx, id) => {
     for (const line of lines) await addOrderLine(tx, id, line)
   })
 
 /** Like `seedRecordedOrder`, for an order whose lines need more than a `NewOrderLine`: the callback `add` adds them. */
-export const seedRecordedOrderWith = (
+export const seedOrderWithCustomLines = (
   {deps, caller, province, today}: OrderSeedContext,
   order: RecordedOrder,
   add: (tx: Tx, id: string) => Promise<void>,

@@ -19,8 +19,8 @@ import {
   buildMinistryOrder,
   firstAppointmentLegalBasis,
   type OrderSeedContext,
+  seedOrderWithCustomLines,
   seedRecordedOrder,
-  seedRecordedOrderWith,
 } from './order-context.ts'
 import {seedProbationEvaluationDates} from './probation.ts'
 import {ordersText as text} from './texts/index.ts'
@@ -229,10 +229,10 @@ async function seedActingAndDelegation(context: OrderSeedContext): Promise<void>
   const was = buildProvincialOrder(context, 'act-for', addDays(today, -40), {subject: text.subjects.actForChief})
   const acts = (untilOn: Day) => async (tx: Tx, id: string) =>
     addOrderLine(tx, id, await validateActingLineInput(tx, deps, {...power, untilOn}))
-  await seedRecordedOrderWith(context, was, acts(addDays(today, -31)))
+  await seedOrderWithCustomLines(context, was, acts(addDays(today, -31)))
   const comes = buildProvincialOrder(context, 'delegate', addDays(today, 25), {
     subject: text.subjects.delegate,
     orderedOn: addDays(today, -1),
   })
-  await seedRecordedOrderWith(context, comes, acts(addMonths(today, 9)))
+  await seedOrderWithCustomLines(context, comes, acts(addMonths(today, 9)))
 }

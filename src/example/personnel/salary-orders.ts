@@ -14,7 +14,7 @@ import {createBackdatedRunner} from '../acting.ts'
 import {governorName} from '../people.ts'
 
 /** Declares every agency's leave records complete for the half-year before `day`. */
-export async function declareAllLeaveComplete(deps: Deps, day: Day): Promise<void> {
+export async function declareAllLeaveRecordsComplete(deps: Deps, day: Day): Promise<void> {
   const {from} = findFiscalHalfYear(addMonths(day, -1))
   // Two accounts make the declaration, because a declaration does not cover its author's own leave.
   for (const account of ['hr-head', 'hr-officer'])

@@ -2,20 +2,20 @@
 import type {Deps} from '#core'
 import {pluckIds} from '#lib'
 import {saveLineAnswers} from '#modules/salary/line/line.actions.ts'
-import {linesOfRound, type NamedSalaryLine} from '#modules/salary/line/line.store.ts'
+import {linesOfRound, type SalaryLineWithNames} from '#modules/salary/line/line.store.ts'
 import {parseLineReasons} from '#modules/salary/line/line.ts'
 import {publishRates, recordSalaryLettersSent, recordSentToPayer} from '#modules/salary/order/notification.actions.ts'
 import {draftSalaryRoundOrders} from '#modules/salary/order/settle.actions.ts'
 import {proposeRatesForAllPools} from '#modules/salary/pool/pool.actions.ts'
 import {beginSalaryRound, recordScreening, setRoundConditions} from '#modules/salary/round/round.actions.ts'
 import {ordersOfRound, requireSalaryProvince, salaryRoundEntity} from '#modules/salary/round/round.store.ts'
-import {roundsThatCanBegin} from '#modules/salary/round/round.ts'
+import {listStartableSalaryRounds} from '#modules/salary/round/round.ts'
 import {salaryTables} from '#modules/salary/table/salary-table.store.ts'
 import {defaultSalaryBases, payGroups} from '#modules/salary/table/salary-table.ts'
 import {addDays, addMonths, type Day} from '#thai'
 import {createBackdatedRunner} from '../acting.ts'
 import {lastFinishedSalaryRoundDate} from '../personnel/order-history.ts'
-import {approveAndIssueOrders, declareAllLeaveComplete} from '../personnel/salary-orders.ts'
+import {approveAndIssueOrders, declareAllLeaveRecordsComplete} from '../personnel/salary-orders.ts'
 import {roundsText as text} from './texts/index.ts'
 
 const seedSalaryTable = (deps: Deps) =>
@@ -32,7 +32,7 @@ const seedSalaryTable = (deps: Deps) =>
 /** Begins the latest possible round for a staff category on `day`, with HR's declarations. Returns the round's ID. */
 const beginDemoRound = (deps: Deps, day: Day, staffKind: string): Promise<string> =>
   createBackdatedRunner(deps, day)('hr-head', async (tx, then) => {
-    const key = roundsThatCanBegin(day).find((each) => each.staffKind === staffKind)
+    const key = listStartableSalaryRounds(day).find((each) => each.staffKind === staffKind)
     if (!key) throw new Error(`no round of ${staffKind}`)
     const id = await beginSalaryRound(tx, then, (await requireSalaryProvince(tx.db, tx.ability)).id, key)
     const {limitsWrittenOn, leaveTimesLimit, lateTimesLimit, committeeId, version} = await salaryRoundEntity.locked(
@@ -56,13 +56,13 @@ async function answerOpenQuestions(deps: Deps, day: Day, roundId: string, effect
     .where('validFrom', '>=', addDays(effectiveOn, -1))
     .where('supersededAt', 'is', null)
     .execute()
-  const hasLater = ({officialId}: NamedSalaryLine) => later.some((row) => row.officialId === officialId)
+  const hasLater = ({officialId}: SalaryLineWithNames) => later.some((row) => row.officialId === officialId)
   const lines = (await linesOfRound(deps.db, roundId)).filter(
     (line) => line.verdict === 'unanswered' || (line.verdict !== 'elsewhere' && hasLater(line)),
   )
   const input = {answers: {isHere: false}, remark: text.remarks.raisedByDepartment}
   const away = {answers: {monthsServed: 0, monthsSuspended: 0}, remark: text.remarks.onStudyLeave}
-  const isStudent = (line: NamedSalaryLine) => parseLineReasons(line).includes('monthsServed') && !hasLater(line)
+  const isStudent = (line: SalaryLineWithNames) => parseLineReasons(line).includes('monthsServed') && !hasLater(line)
   await createBackdatedRunner(deps, day)('hr-officer', async (tx, then) => {
     for (const line of lines)
       await saveLineAnswers(tx, then, line, {...(isStudent(line) ? away : input), poolId: line.poolId})
@@ -73,7 +73,7 @@ async function seedFinishedRound(deps: Deps): Promise<void> {
   const effectiveOn = lastFinishedSalaryRoundDate(deps.clock.today())
   const day = (days: number) => addDays(effectiveOn, days)
   const hr = (days: number) => createBackdatedRunner(deps, day(days)).bind(null, 'hr-head')
-  if (effectiveOn.endsWith('04-01')) await declareAllLeaveComplete(deps, day(20))
+  if (effectiveOn.endsWith('04-01')) await declareAllLeaveRecordsComplete(deps, day(20))
   const id = await beginDemoRound(deps, day(25), 'ข้าราชการ')
   await answerOpenQuestions(deps, day(26), id, effectiveOn)
   await hr(26)((tx, then) => proposeRatesForAllPools(tx, then, id, {reservePercent: 5, anew: false}))

@@ -2,7 +2,7 @@
 // cannot break the book.
 import {drawObject, PDFContext, PDFDocument} from '@cantoo/pdf-lib'
 import {type PdfExamination, pdfLimits} from './book.ts'
-import {extractPageDrawings, openPdfAsViewed} from './foreign-page.ts'
+import {extractPageDrawings, openPdfWithViewerAppearance} from './foreign-page.ts'
 import {hasLayers} from './layers.ts'
 import {extractPdfText} from './read-text.ts'
 import {addPicture, createPdfKitDocument, finishPdfDocument} from './typeset.ts'
@@ -10,7 +10,7 @@ import {addPicture, createPdfKitDocument, finishPdfDocument} from './typeset.ts'
 export type ImportedPdfOrPicture = {kind: 'pdf' | 'picture'; bytes: Uint8Array<ArrayBuffer>}
 
 async function examinePdf(bytes: Uint8Array): Promise<PdfExamination> {
-  const {pdf: source, isFaithful, isDrawn} = await openPdfAsViewed(bytes)
+  const {pdf: source, isFaithful, isDrawn} = await openPdfWithViewerAppearance(bytes)
   const pages = source.getPageCount()
   if (pages === 0 || pages > pdfLimits.pages) return {outcome: 'broken'}
   const trial = PDFContext.create()

@@ -40,7 +40,7 @@ export type PageDrawing = {width: number; height: number; formIn(context: PDFCon
  * Opens a PDF and makes it look as it does in a viewer, by removing hidden layers and drawing missing annotation
  * appearances. `isFaithful` says whether that fully succeeded, and `isDrawn` whether any appearance had to be drawn.
  */
-export async function openPdfAsViewed(
+export async function openPdfWithViewerAppearance(
   bytes: Uint8Array,
 ): Promise<{pdf: PDFDocument; isFaithful: boolean; isDrawn?: boolean}> {
   const pdf = await loadPdf(bytes)
@@ -57,7 +57,7 @@ export async function openPdfAsViewed(
   }
 }
 
-export const openPdf = async (bytes: Uint8Array): Promise<PDFDocument> => (await openPdfAsViewed(bytes)).pdf
+export const openPdf = async (bytes: Uint8Array): Promise<PDFDocument> => (await openPdfWithViewerAppearance(bytes)).pdf
 
 /** Draws an appearance for each annotation that lacks one. Returns, for each, whether it was drawn faithfully. */
 async function addMissingAppearances(pdf: PDFDocument): Promise<boolean[]> {

@@ -36,7 +36,7 @@ export type UnknownValueError = CellValueError & {
 }
 
 /** The allowed values of a column, such as offices or position levels. */
-export type Vocabulary = {
+export type ColumnAllowedValues = {
   /** The name under which the user's answers are saved, for all tables that use this vocabulary. */
   name: string
   all: readonly ImportAnswerChoice[]
@@ -74,7 +74,7 @@ export type Column<F extends string = string> = {
    * asked for each file, as for a column that is recognised only by its values.
    */
   perhaps?: RegExp
-  kind: ImportColumnKind | Vocabulary
+  kind: ImportColumnKind | ColumnAllowedValues
   /**
    * A pattern for the unit that may follow a `number`, such as `วัน` (days). Any other unit is rejected, so that hours
    * are not read as days.
@@ -175,7 +175,7 @@ export type ImportTableDefinition<F extends string = string> = {
   entries?: boolean
 }
 
-export const getColumnVocabulary = ({kind}: Pick<Column, 'kind'>): Vocabulary | null =>
+export const getColumnAllowedValues = ({kind}: Pick<Column, 'kind'>): ColumnAllowedValues | null =>
   typeof kind === 'string' ? null : kind
 
 /**

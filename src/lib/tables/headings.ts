@@ -35,23 +35,23 @@ export type HeadingMatch = {column: Column; rank: number}
 
 /** The answer which means that a column or sheet is not imported. */
 export const doNotImportAnswer = 'unread'
-export const userChosenHeadingRank = -1
+export const userChosenHeadingMatchPenalty = -1
 /**
  * The penalty for a heading that matches a column only when extra words, such as a note in brackets, are ignored.
  * Matches are ranked by number, and the lowest rank wins.
  */
-export const qualifiedHeadingRank = 200
+export const headingWithExtraWordsPenalty = 200
 export const fallbackHeadingRank = 1000
 /**
  * The penalty for a heading that matches a column only after a period such as '9 months' is removed from it. The lowest
  * rank wins, so any direct match is preferred.
  */
-export const periodHeadingRank = 5000
+export const periodHeadingMatchPenalty = 5000
 /**
  * The rank of a match with a column's first alternative heading (`also`). A match with the column's main `heading` has
  * a lower rank, and the lowest rank wins.
  */
-export const alternativeHeadingRank = 10
+export const alternativeHeadingMatchPenalty = 10
 /** A match between a heading and a column with this rank or higher is uncertain, so the user must confirm it. */
 export const ambiguousHeadingRank = 10_000
 
@@ -78,7 +78,10 @@ export function createHeadingReader(
 ) {
   const names = columns.flatMap((column) =>
     [
-      ...[column.heading, ...(column.also ?? [])].map((name, at) => ({name, rank: at * alternativeHeadingRank})),
+      ...[column.heading, ...(column.also ?? [])].map((name, at) => ({
+        name,
+        rank: at * alternativeHeadingMatchPenalty,
+      })),
       ...(column.fallback ?? []).map((name) => ({name, rank: fallbackHeadingRank})),
     ].map(({name, rank}) => ({column, rank, name: typeof name === 'string' ? normaliseForMatching(name) : name})),
   )
@@ -92,22 +95,24 @@ export function createHeadingReader(
 
   function meaningsOf(texts: readonly string[], id: string): HeadingMatch[] {
     const answered = findColumnChosenByUser(columns, answers[id])
-    if (answered) return [{column: answered, rank: userChosenHeadingRank}]
+    if (answered) return [{column: answered, rank: userChosenHeadingMatchPenalty}]
     const literal = literalMeanings(texts)
     if (literal.length > 0 || !target) return literal
     // Retry without the period: `ผล 9 เดือน` (9-month result) matches `ผล`. Whether it is the right period is checked
     // after the table is found.
     return literalMeanings(texts.map((text) => parseStatedPeriods(text).rest).filter(Boolean))
       .filter(({column}) => column.needed)
-      .map(({column, rank}) => ({column, rank: rank + periodHeadingRank}))
+      .map(({column, rank}) => ({column, rank: rank + periodHeadingMatchPenalty}))
   }
 
   function literalMeanings(texts: readonly string[]): HeadingMatch[] {
     // A heading with a qualifier in brackets, such as `หน่วยงาน (ที่ไปช่วยราชการ)`, ranks below the same heading
     // without one.
-    const aside = /\((?!.*(?:บาท|หลัก|ร้อยละ|ปัจจุบัน|[พค]\.?ศ|[/%\d]))/.test(texts.join('')) ? qualifiedHeadingRank : 0
+    const aside = /\((?!.*(?:บาท|หลัก|ร้อยละ|ปัจจุบัน|[พค]\.?ศ|[/%\d]))/.test(texts.join(''))
+      ? headingWithExtraWordsPenalty
+      : 0
     // `วันที่` (date) beneath a group heading, such as `การส่งใช้`, also ranks below a plain date heading.
-    const asideOf = (key: string) => (key === 'วันที่' && texts.length > 1 ? qualifiedHeadingRank : aside)
+    const asideOf = (key: string) => (key === 'วันที่' && texts.length > 1 ? headingWithExtraWordsPenalty : aside)
     return [...new Set(listHeadingKeys(texts))].filter(Boolean).flatMap((key, worse) =>
       [...(byKey.get(key) ?? []), ...patterns.filter((each) => (each.name as RegExp).test(key))]
         .filter(({column}) => column.kind !== 'money' || !notBaht.test(texts.join()))

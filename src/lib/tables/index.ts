@@ -1,7 +1,14 @@
 // Finds tables in spreadsheets, matches their columns to those a module declares, and reads their rows. What is
 // ambiguous becomes a question for the user.
 
-export type {Column, ImportTableDefinition, ImportTarget, KnownLayout, UnknownValueError, Vocabulary} from './form.ts'
+export type {
+  Column,
+  ColumnAllowedValues,
+  ImportTableDefinition,
+  ImportTarget,
+  KnownLayout,
+  UnknownValueError,
+} from './form.ts'
 export {hasKnownLayout} from './known-layouts.ts'
 export {findSimilarNames} from './nearest-names.ts'
 export {buildImportMessage, buildTranslatedAnswerChoices, findAnswerChoice} from './question-collector.ts'

@@ -2,7 +2,7 @@
 import type {Cell, Sheet} from '#lib/sheets'
 import {type DetectedTable, findTables, maxHeadingSearchRows} from './find-tables.ts'
 import type {ImportTableDefinition, KnownLayout} from './form.ts'
-import {createHeadingReader, findColumnChosenByUser, type Heading, userChosenHeadingRank} from './headings.ts'
+import {createHeadingReader, findColumnChosenByUser, type Heading, userChosenHeadingMatchPenalty} from './headings.ts'
 import {buildImportMessage, type QuestionCollector} from './question-collector.ts'
 import {isEmptyCell, normaliseForMatching} from './texts.ts'
 
@@ -37,7 +37,7 @@ export function applyKnownLayout(
     // reused here. If the user overrides a column that the layout defines, the choice applies only to this file.
     const id = `${heading.id}:${layout.name}`
     const answered = findColumnChosenByUser(form.columns, asking.answers[id])
-    const meanings = answered ? [{column: answered, rank: userChosenHeadingRank}] : known
+    const meanings = answered ? [{column: answered, rank: userChosenHeadingMatchPenalty}] : known
     return {...heading, id, meanings, isVague: known.length > 0}
   })
   return {...table, headings, wraps: layout.wraps ?? false}

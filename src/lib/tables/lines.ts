@@ -143,7 +143,7 @@ function classifyLedgerRow(
 const aside = /^\((?! ?(?:นาย|นาง|ลงชื่อ|\.))/
 
 /** Whether a row may merely continue text that did not fit into the cells of the record above. */
-export function mayContinueRecord(row: Row, above: readonly Cell[], layout: TableRowLayout): boolean {
+export function isPossibleContinuationRow(row: Row, above: readonly Cell[], layout: TableRowLayout): boolean {
   const isFilled = (at: number) => !isEmptyCell(row.cells[at])
   const goesOn = (at: number) => layout.flowing.includes(at) && typeof above[at] === 'string'
   if (layout.needed.every(isFilled) || layout.read.some((at) => isFilled(at) && !goesOn(at))) return false

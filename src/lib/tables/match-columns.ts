@@ -3,17 +3,23 @@ import {parsePastedAddress} from '#lib'
 import {type Cell, formatCellAsText, isDateCell, isUnreadableCell} from '#lib/sheets'
 import {readNationalId, readThaiDate} from '#thai'
 import type {DetectedTable} from './find-tables.ts'
-import {type Column, getColumnVocabulary, type ImportColumnKind, type ImportTableDefinition, splitCell} from './form.ts'
 import {
-  alternativeHeadingRank,
+  type Column,
+  getColumnAllowedValues,
+  type ImportColumnKind,
+  type ImportTableDefinition,
+  splitCell,
+} from './form.ts'
+import {
+  alternativeHeadingMatchPenalty,
   ambiguousHeadingRank,
   doNotImportAnswer,
   fallbackHeadingRank,
   type Heading,
-  periodHeadingRank,
-  qualifiedHeadingRank,
+  headingWithExtraWordsPenalty,
+  periodHeadingMatchPenalty,
   unrelatedHeadingPattern,
-  userChosenHeadingRank,
+  userChosenHeadingMatchPenalty,
 } from './headings.ts'
 import {isColumnNumberRow, listNonEmptyCells} from './lines.ts'
 import type {ImportAnswers} from './reading.ts'
@@ -98,7 +104,7 @@ const valueRecognisers: Partial<Record<ImportColumnKind, (text: string) => boole
  * cannot be judged.
  */
 function matchingShare({sample}: MatchedColumn, column: Column): number | null {
-  const labels = getColumnVocabulary(column)
+  const labels = getColumnAllowedValues(column)
   const holds =
     column.holds ??
     (labels
@@ -115,7 +121,7 @@ export function couldMatchColumn(each: MatchedColumn, column: Column): boolean {
   if (each.sample.length === 0) return false
   if (column.kind === 'day' || holdsDays(each)) return column.kind === 'day' && holdsDays(each)
   const hasLetters = each.sample.some((cell) => /\p{L}/u.test(formatCellAsText(cell)))
-  if (getColumnVocabulary(column)) return hasLetters
+  if (getColumnAllowedValues(column)) return hasLetters
   return matchingShare(each, column) !== 0 && (hasLetters || (column.kind !== 'text' && column.kind !== 'term'))
 }
 
@@ -132,10 +138,10 @@ function matchByHeadings(free: readonly MatchedColumn[]): MatchedColumn[] {
     const [best] = each.meanings.toSorted((one, other) => suits(other.column) - suits(one.column))
     if (!best) return []
     const isBelied =
-      best.rank >= alternativeHeadingRank &&
+      best.rank >= alternativeHeadingMatchPenalty &&
       !best.column.needed &&
       !best.column.perhaps &&
-      getColumnVocabulary(best.column) &&
+      getColumnAllowedValues(best.column) &&
       suits(best.column) === 0
     return [{...best, each, rank: isBelied ? Number.MAX_SAFE_INTEGER : best.rank}]
   })
@@ -147,7 +153,7 @@ function matchByHeadings(free: readonly MatchedColumn[]): MatchedColumn[] {
       const rank = own.find((claim) => claim.each === each)?.rank
       if (rank !== undefined) return rank < rivalsBelow(lowest, column)
       return (
-        lowest !== userChosenHeadingRank &&
+        lowest !== userChosenHeadingMatchPenalty &&
         each.meanings.length === 0 &&
         column.rivals?.test(normaliseForMatching(each.label))
       )
@@ -156,7 +162,7 @@ function matchByHeadings(free: readonly MatchedColumn[]): MatchedColumn[] {
     if (rivals.length === 1 && lowest < ambiguousHeadingRank) rivals[0]!.column = column
     else for (const each of rivals) each.doubts.push(column)
     if (rivals.length > 1 && lowest < ambiguousHeadingRank) for (const each of rivals) each.rivalFor = column
-    if (best.length > 1 && lowest < alternativeHeadingRank) doubled.push(best[1]!)
+    if (best.length > 1 && lowest < alternativeHeadingMatchPenalty) doubled.push(best[1]!)
   }
   return doubled
 }
@@ -167,10 +173,11 @@ function matchByHeadings(free: readonly MatchedColumn[]): MatchedColumn[] {
  * columns are the exception, because nobody would notice amounts taken from the wrong column.
  */
 function rivalsBelow(lowest: number, {kind}: Column): number {
-  if (lowest === userChosenHeadingRank || (lowest < alternativeHeadingRank && kind !== 'money')) return lowest
-  if (lowest >= periodHeadingRank) return ambiguousHeadingRank
-  if (lowest >= fallbackHeadingRank) return periodHeadingRank
-  return lowest < qualifiedHeadingRank && kind !== 'money' ? qualifiedHeadingRank : fallbackHeadingRank
+  if (lowest === userChosenHeadingMatchPenalty || (lowest < alternativeHeadingMatchPenalty && kind !== 'money'))
+    return lowest
+  if (lowest >= periodHeadingMatchPenalty) return ambiguousHeadingRank
+  if (lowest >= fallbackHeadingRank) return periodHeadingMatchPenalty
+  return lowest < headingWithExtraWordsPenalty && kind !== 'money' ? headingWithExtraWordsPenalty : fallbackHeadingRank
 }
 
 const hasValuesFor = (each: MatchedColumn, column: Column): boolean =>

@@ -1,7 +1,7 @@
 // Selects the tables of a workbook to import together, and reports how each sheet and column was treated.
 import {columnName, type Sheet} from '#lib/sheets'
 import {type DetectedTable, findTables} from './find-tables.ts'
-import {type Column, getColumnVocabulary, type ImportTableDefinition} from './form.ts'
+import {type Column, getColumnAllowedValues, type ImportTableDefinition} from './form.ts'
 import {createHeadingReader, doNotImportAnswer} from './headings.ts'
 import {applyKnownLayout} from './known-layouts.ts'
 import {type ColumnMatchResult, couldMatchColumn, type MatchedColumn, matchColumns} from './match-columns.ts'
@@ -79,7 +79,7 @@ function canOmitColumn({matched}: SelectedTable, column: Column, {answers}: Ques
 
 /** Whether a missing column's value is supplied by group headings, the title or the user's answer. */
 function isSuppliedByContext(part: SelectedTable, column: Column, asking: QuestionCollector): boolean {
-  const labels = getColumnVocabulary(column)
+  const labels = getColumnAllowedValues(column)
   if (!column.between || !labels) return false
   const rows = part.records.filter(({carried}) => !(column.field in carried)).length
   if (rows === 0) return part.records.length > 0
@@ -117,7 +117,7 @@ function applyTitles(
 ): void {
   for (const column of columns.filter(({field, needed}) => !needed && !input.has(field))) {
     const [word, other] = new Set(
-      [...titles, sheet.name].flatMap((title) => getColumnVocabulary(column)?.inTitle?.(title) ?? []),
+      [...titles, sheet.name].flatMap((title) => getColumnAllowedValues(column)?.inTitle?.(title) ?? []),
     )
     if (word === undefined || other !== undefined) continue
     for (const record of records) record.carried = {[column.field]: word, ...record.carried}

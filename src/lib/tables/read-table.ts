@@ -3,7 +3,7 @@
 import {type Cell, formatCellAsText, type Sheet, tooManyRowsRefusal} from '#lib/sheets'
 import {type Day, readThaiDate} from '#thai'
 import {collectDateOrderEvidence, inferDateOrder, resolveDateFormats} from './day-forms.ts'
-import {getColumnVocabulary, type ImportTableDefinition} from './form.ts'
+import {getColumnAllowedValues, type ImportTableDefinition} from './form.ts'
 import {readJoinedCell} from './match-columns.ts'
 import {type SelectedTable, selectImportTables} from './parts.ts'
 import {buildImportMessage, createQuestionCollector, type QuestionCollector} from './question-collector.ts'
@@ -166,7 +166,7 @@ function plainTable(
         const date = row.values[field]
         if (kind === 'day' && date) own.set(field, {date})
         if (!between || own.get(field) || !(column.needed || field in record.carried)) continue
-        const label = getColumnVocabulary(column)?.all.find(({value}) => value === whole.get(field))?.label
+        const label = getColumnAllowedValues(column)?.all.find(({value}) => value === whole.get(field))?.label
         own.set(field, row.written[field] ?? (typeof label === 'string' ? label : null))
         if (!columns.has(field)) columns.set(field, {heading, column: heading})
       }

@@ -2,13 +2,13 @@
 
 import {type Cell, formatCellAsText, type MergedRange, type Row} from '#lib/sheets'
 import {type DetectedTable, isSameRow} from './find-tables.ts'
-import {type Column, getColumnVocabulary, type ImportTableDefinition} from './form.ts'
+import {type Column, getColumnAllowedValues, type ImportTableDefinition} from './form.ts'
 import {
   classifyTableRow,
   hasNumericCell,
+  isPossibleContinuationRow,
   isWrappedRecordLine,
   joinRowText,
-  mayContinueRecord,
   startsLikeFootnote,
   type TableRowKind,
   type TableRowLayout,
@@ -63,7 +63,7 @@ export function* iterateTableRecords(
   let keysAbove: readonly Cell[] = []
   function goesOn(record: TableRecord, row: Row): boolean {
     if (!found.wraps || !isWrappedRecordLine(row, record.cells, found.matched[0]?.at ?? 0, layout))
-      return mayContinueRecord(row, record.cells, layout) && continues(record, row, asking)
+      return isPossibleContinuationRow(row, record.cells, layout) && continues(record, row, asking)
     record.cells = joinedCells(record.cells, row.cells)
     return true
   }
@@ -109,7 +109,7 @@ function isFurtherRecord(row: Row, cells: readonly Cell[], {matched}: Table, lay
     ({column, at}) =>
       column?.needed &&
       !isEmptyCell(cells[at]) &&
-      typeof getColumnVocabulary(column)?.read(cleanCell(cells[at]), '') === 'string',
+      typeof getColumnAllowedValues(column)?.read(cleanCell(cells[at]), '') === 'string',
   )
   const isComplete = hasNumericCell(row) && layout.needed.every((at) => !isEmptyCell(cells[at]))
   return (
@@ -176,7 +176,7 @@ function buildRowLayout(
           (each) =>
             each.needed &&
             findColumnValuesInLine(each, text).length === 1 &&
-            typeof getColumnVocabulary(each)?.read(text, '') === 'string',
+            typeof getColumnAllowedValues(each)?.read(text, '') === 'string',
         )
       }),
     flowing: placesOf(({kind, key}) => (kind === 'term' || kind === 'text' || kind === 'lines') && !(people && key)),
@@ -192,7 +192,7 @@ function buildRowLayout(
 const maxLineLength = 2000
 
 export const findColumnValuesInLine = (column: Column, text: string): readonly string[] =>
-  (column.between && text.length <= maxLineLength ? getColumnVocabulary(column)?.inLine?.(text) : null) ?? []
+  (column.between && text.length <= maxLineLength ? getColumnAllowedValues(column)?.inLine?.(text) : null) ?? []
 
 /**
  * Updates the values that records inherit from the heading rows above them, such as an office name above its staff. An

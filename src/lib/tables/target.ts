@@ -7,7 +7,7 @@ import {
   doNotImportAnswer,
   findColumnChosenByUser,
   type Heading,
-  userChosenHeadingRank,
+  userChosenHeadingMatchPenalty,
 } from './headings.ts'
 import {type Month, parseStatedPeriods, type StatedPeriods} from './periods.ts'
 import {buildImportMessage, buildTranslatedAnswerChoices, type QuestionCollector} from './question-collector.ts'
@@ -207,7 +207,7 @@ export function selectColumnsForImportTarget(
       ...heading,
       id,
       isVague: true,
-      meanings: answered ? [{column: answered, rank: userChosenHeadingRank}] : meanings,
+      meanings: answered ? [{column: answered, rank: userChosenHeadingMatchPenalty}] : meanings,
     }
   }
   const fitting = judged.map(({heading, verdict}) => {

@@ -2,7 +2,7 @@
 import {type Cell, formatCellAsText, isDateCell, isUnreadableCell, type UnreadableCell} from '#lib/sheets'
 import {arabicDigits, isNationalId, normaliseIdentifierNumber, readNationalId, readPhone, readThaiDate} from '#thai'
 import {type ColumnDateFormat, parseCellDate} from './days.ts'
-import type {CellValueError, Column, ImportColumnKind, UnknownValueError, Vocabulary} from './form.ts'
+import type {CellValueError, Column, ColumnAllowedValues, ImportColumnKind, UnknownValueError} from './form.ts'
 import {createNumberCellParser, roundDecimalText} from './numbers.ts'
 import {
   buildImportMessage,
@@ -161,7 +161,11 @@ function parseNationalIdCell(
 const leaveOut = 'leaveOut'
 const asEmpty = 'asEmpty'
 
-function wordReader(labels: Vocabulary, {heading: column, needed}: Column, asking: QuestionCollector): ReadCell {
+function wordReader(
+  labels: ColumnAllowedValues,
+  {heading: column, needed}: Column,
+  asking: QuestionCollector,
+): ReadCell {
   type Met = string | (UnknownValueError & {asked?: OpenQuestion})
   const met = new Map<string | null, Map<string, Met>>()
   function meet(text: string, within: string | null): Met {

@@ -1,20 +1,20 @@
 // Columns that hold one of a fixed list of words.
 
-import type {CellValueError, Vocabulary} from './form.ts'
+import type {CellValueError, ColumnAllowedValues} from './form.ts'
 import {findSimilarNames} from './nearest-names.ts'
 import {buildImportMessage} from './question-collector.ts'
 import type {ImportAnswerChoice} from './reading.ts'
 import {normaliseForMatching} from './texts.ts'
 
-export type VocabularyEntry = {value: string; label: string; also?: readonly string[]}
+export type AllowedValueEntry = {value: string; label: string; also?: readonly string[]}
 
 /** Returns all entries as choices, starting with those whose labels are most similar to the text. */
-export function sortChoicesBySimilarity(text: string, words: readonly VocabularyEntry[]): ImportAnswerChoice[] {
+export function sortChoicesBySimilarity(text: string, words: readonly AllowedValueEntry[]): ImportAnswerChoice[] {
   const near = findSimilarNames(
     normaliseForMatching(text),
     words.map(({label}) => label),
   )
-  const rank = ({label}: VocabularyEntry) => (near.includes(label) ? near.indexOf(label) : near.length)
+  const rank = ({label}: AllowedValueEntry) => (near.includes(label) ? near.indexOf(label) : near.length)
   return words.toSorted((one, other) => rank(one) - rank(other)).map(({value, label}) => ({value, label}))
 }
 
@@ -24,9 +24,9 @@ export function sortChoicesBySimilarity(text: string, words: readonly Vocabulary
  */
 export function buildVocabulary(
   name: string,
-  words: readonly VocabularyEntry[],
+  words: readonly AllowedValueEntry[],
   wrong?: (text: string) => CellValueError,
-): Vocabulary {
+): ColumnAllowedValues {
   const known = new Map(
     words.flatMap(({value, label, also = []}) =>
       [value, label, ...also].map((each) => [normaliseForMatching(each) || each, value]),

@@ -60,10 +60,10 @@ export const addYears = (day: Day, count: number): Day => addMonths(day, count *
 export const daysBetween = (from: Day, to: Day): number => dayNumber(to) - dayNumber(from)
 
 /** Returns the day of the week, from 0 for Sunday to 6 for Saturday. */
-export const weekdayOf = (day: Day): number => weekdayOfNumber(dayNumber(day))
+export const weekdayOf = (day: Day): number => weekdayFromDayNumber(dayNumber(day))
 
 /** The weekday of a `dayNumber`; day 0 was a Thursday. */
-export const weekdayOfNumber = (count: number): number => (((count + 4) % 7) + 7) % 7
+export const weekdayFromDayNumber = (count: number): number => (((count + 4) % 7) + 7) % 7
 
 /** The day in Thailand at an instant (ISO 8601 with `Z` or an offset). Thailand is at UTC+7 all year. */
 export function bangkokDay(instant: string): Day {

@@ -1,5 +1,5 @@
 // Working days of government offices, counted as in section 64 of the Administrative Procedure Act.
-import {addDays, type Day, dayFromNumber, dayNumber, weekdayOfNumber, yearOf} from './day.ts'
+import {addDays, type Day, dayFromNumber, dayNumber, weekdayFromDayNumber, yearOf} from './day.ts'
 
 /**
  * A holiday calendar. `covers` says whether a date's year has a holiday table, and `holiday` returns the holiday's name
@@ -25,7 +25,7 @@ export function isWorkingDay(day: Day, calendar: Calendar): boolean | null {
 }
 
 function isWeekend(count: number): boolean {
-  const weekday = weekdayOfNumber(count)
+  const weekday = weekdayFromDayNumber(count)
   return weekday === 0 || weekday === 6
 }
 

@@ -5,21 +5,26 @@ import {buddhistOffset, type Day} from './day.ts'
 import {buildHolidayCalendar, type Calendar} from './deadline.ts'
 
 /** How certain a year's table is: `doubtful` until the Cabinet has announced it. */
-export type Certainty = 'confirmed' | 'doubtful'
+export type HolidayListCertainty = 'confirmed' | 'doubtful'
 
-export type Holiday = {day: Day; nameTh: string; nameEn: string; certainty: Certainty}
+export type Holiday = {day: Day; nameTh: string; nameEn: string; certainty: HolidayListCertainty}
 
 /** All shipped holidays, in order of time. */
 export const shippedHolidays = (): Holiday[] =>
   table.years.flatMap((year) =>
-    year.days.map(({day, name}) => ({day, nameTh: name.th, nameEn: name.en, certainty: year.certainty as Certainty})),
+    year.days.map(({day, name}) => ({
+      day,
+      nameTh: name.th,
+      nameEn: name.en,
+      certainty: year.certainty as HolidayListCertainty,
+    })),
   )
 
 /** The Gregorian years for which Mukda ships a holiday table. The file lists them in the Buddhist Era. */
 export const shippedHolidayYears = (): number[] => table.years.map(({year}) => year - buddhistOffset)
 
 /** The shipped table as a calendar, its holidays named in Thai. */
-export const shippedCalendar = (): Calendar =>
+export const buildDefaultHolidayCalendar = (): Calendar =>
   buildHolidayCalendar(
     shippedHolidays().map(({day, nameTh}) => ({day, name: nameTh})),
     shippedHolidayYears(),

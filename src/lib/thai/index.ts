@@ -23,8 +23,8 @@ export {
   isDay,
   isInstant,
   monthOf,
+  weekdayFromDayNumber,
   weekdayOf,
-  weekdayOfNumber,
   yearOf,
 } from './day.ts'
 export {addWorkingDays, buildHolidayCalendar, type Calendar, firstWorkingDay, isWorkingDay} from './deadline.ts'
@@ -38,10 +38,16 @@ export {
   toIdentifierComparisonKey,
 } from './digits.ts'
 export {fiscalQuarterOf, fiscalYearEnd, fiscalYearOf, fiscalYearStart} from './fiscal-year.ts'
-export {type Certainty, type Holiday, shippedCalendar, shippedHolidays, shippedHolidayYears} from './holidays.ts'
+export {
+  buildDefaultHolidayCalendar,
+  type Holiday,
+  type HolidayListCertainty,
+  shippedHolidays,
+  shippedHolidayYears,
+} from './holidays.ts'
 export {compareThaiText, sortInThaiOrder} from './in-thai-order.ts'
 export type {Lang} from './lang.ts'
-export {createSimilarityTest, maxSimilarityTextLength} from './likeness.ts'
+export {createSimilarTextMatcher, maxSimilarityTextLength} from './likeness.ts'
 export {
   createOtherPeopleRedactor,
   findBareFirstNames,
@@ -53,7 +59,13 @@ export {
 } from './mentions.ts'
 export {formatBaht, readBaht, readLedgerAmount} from './money.ts'
 export {englishMonths, thaiMonths} from './months.ts'
-export {formatNationalId, isNationalId, maskNationalId, nationalIdPurpose, readNationalId} from './national-id.ts'
+export {
+  formatNationalId,
+  isNationalId,
+  maskNationalId,
+  nationalIdEncryptionPurpose,
+  readNationalId,
+} from './national-id.ts'
 export {fullName, readPersonName} from './person-name.ts'
 export {isSamePhoneNumber, listPhoneNumbers, readPhone, toDialledDigits} from './phone.ts'
 export {

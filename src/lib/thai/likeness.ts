@@ -15,7 +15,7 @@ const joinWithoutSpaces = (texts: readonly string[]) =>
  * Returns a function that tests whether other texts are similar to `texts`, meaning that they share about half of their
  * four-character sequences.
  */
-export function createSimilarityTest(...texts: string[]): (...others: string[]) => boolean {
+export function createSimilarTextMatcher(...texts: string[]): (...others: string[]) => boolean {
   const own = joinWithoutSpaces(texts)
   const runs = new Set(Array.from({length: own.length - ngramLength + 1}, (_, at) => own.slice(at, at + ngramLength)))
   return (...others) => {

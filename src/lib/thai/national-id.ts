@@ -4,7 +4,7 @@ import {cleanText} from './clean-text.ts'
 import {arabicDigits} from './digits.ts'
 
 /** The `purpose` label with which the personnel register encrypts and hashes national IDs. */
-export const nationalIdPurpose = 'official.national_id'
+export const nationalIdEncryptionPurpose = 'official.national_id'
 
 export type ParsedNationalId = {ok: true; id: string} | {ok: false; problem: Message}
 

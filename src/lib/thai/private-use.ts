@@ -61,7 +61,7 @@ const replacements = new Map(
 )
 
 /** The symbols that can begin an item of a pasted list. */
-export const pastedBullets = bullets.map(([, characters]) => characters).join('')
+export const pastedListBulletCharacters = bullets.map(([, characters]) => characters).join('')
 
 /** Replaces the private-use characters whose meaning is known, and leaves the others as they are. */
 export const replacePrivateUseCharacters = (text: string): string =>

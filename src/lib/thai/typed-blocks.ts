@@ -1,5 +1,5 @@
 // Finds the paragraphs, lists and tables in a text that was typed, or pasted from Word or Excel. It changes no word.
-import {pastedBullets} from './private-use.ts'
+import {pastedListBulletCharacters} from './private-use.ts'
 
 /** A list item. `marker` keeps the bullet or number as typed, because other texts refer to items by it. */
 type Item = {marker: string; text: string; depth: number}
@@ -81,7 +81,7 @@ const filled = (cells: readonly string[]): string[] => cells.filter(Boolean)
 const bullet = /^[•·●○◦▪■➢❖]/
 /** List markers that need no following space, which typists often omit: `1.ข้อความ`. */
 const closeMarker = /^(?:[-*◦]|[\d๐-๙]{1,3}[.)]|\([\d๐-๙]{1,3}\))(?=[ ก-ฮเ-ไ])/
-const symbolMarker = new RegExp(`^[${pastedBullets}\uf021-\uf0ff](?=[ ก-ฮเ-ไ])`)
+const symbolMarker = new RegExp(`^[${pastedListBulletCharacters}\uf021-\uf0ff](?=[ ก-ฮเ-ไ])`)
 /** List markers that need a following space. Without one they begin an abbreviation or an amount: `ก.พ.`, `1.25`. */
 const spacedMarker = /^(?:[ก-ญa-h][.)]|\([ก-ฮa-z]\)|[\d๐-๙]{1,2}(?:\.[\d๐-๙]{1,2}){1,2}[.)]?)(?= )/
 /** Matches markers that may be decimal numbers, as in `1.5 ล้านบาท` or `10.30 น.`, and so cannot start a list. */

@@ -1,7 +1,7 @@
 // The name of a row's agency, for queries that join the unit as `agency` and the unit above it as `above`.
 import {type Expression, sql} from 'kysely'
 import type {Reader} from '#core'
-import {isGroup, unitNameOn} from '#modules/personnel'
+import {isSubunitWithinOffice, unitNameOn} from '#modules/personnel'
 import type {Day} from '#thai'
 
 export const agencyColumns = [
@@ -38,7 +38,7 @@ type Joined = {unitName: string; unitKind: string; aboveName: string | null}
  */
 export const withAgencyName = <R extends Joined>({unitName, unitKind, aboveName, ...row}: R) => ({
   ...row,
-  agencyName: isGroup({kind: unitKind}) && aboveName ? `${unitName} ${aboveName}` : unitName,
+  agencyName: isSubunitWithinOffice({kind: unitKind}) && aboveName ? `${unitName} ${aboveName}` : unitName,
 })
 
 /** Returns the names that agencies bore on a day, by id. */

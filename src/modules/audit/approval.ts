@@ -1,20 +1,20 @@
 // The approval routes and statuses shared by all documents of the audit unit.
 
 import type {Translate} from '#core'
-import type {ApprovalResult, RouteTemplate} from '#services/approvals'
+import type {ApprovalResult, ApprovalRouteTemplate} from '#services/approvals'
 import type {Approver} from './approver.ts'
 import type {ReportState} from './follow-up/finding/tables.ts'
 import type {ApprovalState} from './tables.ts'
 
 /** The approval route that goes directly to the governor, to whom the audit unit reports. */
-export const governorApprovalRoute: RouteTemplate = {
+export const governorApprovalRoute: ApprovalRouteTemplate = {
   id: 'governor',
   label: 'audit.route.governor',
   steps: [{office: 'governor', kind: 'decision'}],
 }
 
 /** The approval route for offices that want a deputy governor's opinion before the governor decides. */
-export const deputyApprovalRoute: RouteTemplate = {
+export const deputyApprovalRoute: ApprovalRouteTemplate = {
   id: 'deputy-governor',
   label: 'audit.route.deputy',
   steps: [
@@ -50,7 +50,7 @@ export function buildApprovalOutcomeColumns(ended: ApprovalResult): {
 export const auditDecisionColumns = ['state', 'approvedOn', 'approvedBy', 'decisionId'] as const
 
 /** Builds the action menu of a draft. A user who may submit the draft can also record that it was approved on paper. */
-export const draftMenu = (path: string, proposes: boolean, t: Translate) => [
+export const buildDraftActionMenu = (path: string, proposes: boolean, t: Translate) => [
   {label: t('audit.discard.title'), href: `${path}/removal`, icon: 'trash'},
   ...(proposes ? [{label: t('auditPaper.approval.title'), href: `${path}/from-paper`, icon: 'pencil'}] : []),
 ]

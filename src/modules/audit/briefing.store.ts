@@ -2,7 +2,7 @@
 // open.
 
 import type {Module} from '#core'
-import {buildOverdueByAgency, literalMessage, maxBriefingLines} from '#services/briefing'
+import {buildOverdueByAgencyBriefing, literalMessage, maxBriefingLines} from '#services/briefing'
 import {agenciesById} from './agencies.ts'
 import {countOpenFindings} from './follow-up/finding/board/board.counts.store.ts'
 import {listInspectableAuditUnitIds} from './follow-up/finding/board/board.store.ts'
@@ -11,7 +11,7 @@ import {findingPath} from './follow-up/finding/finding.ts'
 import {openFindingStates} from './follow-up/finding/follow-up/follow-up.ts'
 import {loadSeverityLevels} from './follow-up/finding/severity.ts'
 
-export const auditBriefingNews: NonNullable<Module['briefing']> = async ({db}, {ability}, {from}) => {
+export const loadAuditBriefingItems: NonNullable<Module['briefing']> = async ({db}, {ability}, {from}) => {
   const units = await listInspectableAuditUnitIds(db, ability)
   if (units.length === 0) return []
   const [severity = ''] = await loadSeverityLevels(db, from)
@@ -28,7 +28,7 @@ export const auditBriefingNews: NonNullable<Module['briefing']> = async ({db}, {
   ])
   const overdue = {what: 'overdue', order: 'due'} as const
   return [
-    buildOverdueByAgency(
+    buildOverdueByAgencyBriefing(
       'monday.list.findings',
       findingsBoardPath(boardQueryParams(overdue)),
       overdueOf.map(({agencyId: agency, count}) => ({

@@ -5,7 +5,7 @@ import {
   buildOncePerFiscalYearFacts,
   buildRollingYearlyDutyFacts,
   defineCalendarDuty,
-  defineOneStepDutySubject,
+  defineSingleActionDutyFacts,
 } from '#modules/compliance'
 import {auditPath} from './audit-tabs.ts'
 import {annualReportPath, annualReportsPath} from './follow-up/annual-report/annual-report.ts'
@@ -16,7 +16,7 @@ import {findFormToFixIndependenceBreach} from './planning/auditor/resolving-form
 import {listCharterApprovalsAndReviews, listChartersWithReviews} from './planning/charter/audit-charter.store.ts'
 import {charterReviewRule, chartersPath} from './planning/charter/audit-charter.ts'
 import {findFormToFixCharterReviewBreach} from './planning/charter/resolving-forms.ts'
-import {planMatter, planPath} from './planning/plan/annual-audit-plan.ts'
+import {annualPlanApprovalKindName, planPath} from './planning/plan/annual-audit-plan.ts'
 import {annualAuditPlanSubject} from './planning/plan/plan.rule-subject.ts'
 import {findFormToFixPlanApprovalBreach} from './planning/plan/resolving-forms.ts'
 
@@ -38,7 +38,7 @@ const plan = defineCalendarDuty({
           .select(({fn}) => fn.min('proposedOn').as('day'))
           .where('subject', '=', 'AnnualAuditPlan')
           .whereRef('subjectId', '=', 'annualAuditPlan.id')
-          .where('matter', '=', planMatter)
+          .where('matter', '=', annualPlanApprovalKindName)
           .where('decision.state', '<>', 'withdrawn')
           .as('proposedOn'),
       )
@@ -80,7 +80,7 @@ const report = defineCalendarDuty({
 const charter = defineCalendarDuty({
   ...unitDutyDefaults,
   rule: charterReviewRule,
-  subject: defineOneStepDutySubject('charter-year', {th: 'การทบทวนกฎบัตร', en: 'review of the charter'}),
+  subject: defineSingleActionDutyFacts('charter-year', {th: 'การทบทวนกฎบัตร', en: 'review of the charter'}),
   record: 'AuditCharter',
   action: 'propose',
   rows: async (db, unitId) => listCharterApprovalsAndReviews(await listChartersWithReviews(db, unitId)),
@@ -93,7 +93,7 @@ const charter = defineCalendarDuty({
 const independence = defineCalendarDuty({
   ...unitDutyDefaults,
   rule: independenceRule,
-  subject: defineOneStepDutySubject('independence-year', {
+  subject: defineSingleActionDutyFacts('independence-year', {
     th: 'การยืนยันความเป็นอิสระ',
     en: 'confirmation of independence',
   }),

@@ -1,7 +1,7 @@
 import type {Module, Reader} from '#core'
 import {buildNoDataCardIfModuleUnused, buildOverviewCard, type OverviewCard} from '#services/briefing'
 import {fiscalYearOf, formatNumber} from '#thai'
-import type {PageReader} from '#web'
+import type {PageViewerContext} from '#web'
 import {buildBarChart} from '#web/charts'
 import {engagementsPath} from './fieldwork/engagement/engagement.ts'
 import {
@@ -28,7 +28,7 @@ export const auditOverviewCards: NonNullable<Module['overview']> = async ({db}, 
  * Builds the overview card of this year's engagements. Like the engagement list, it also counts plan items that have no
  * engagement yet.
  */
-async function engagementsCard(db: Reader, unitId: string, reader: PageReader): Promise<OverviewCard> {
+async function engagementsCard(db: Reader, unitId: string, reader: PageViewerContext): Promise<OverviewCard> {
   const {ability, today, t} = reader
   const year = fiscalYearOf(today)
   const heading = {id: 'engagements', title: t('overview.engagements.title'), href: engagementsPath}

@@ -14,7 +14,7 @@ import {importLedgerFile} from './analytics/ledger/ledger.job.ts'
 import {readLedgerJob} from './analytics/ledger/ledger.ts'
 import {createTickSheetImportHandler} from './analytics/sampling/tick-workbook.ts'
 import {auditPath} from './audit-tabs.ts'
-import {auditBriefingNews} from './briefing.store.ts'
+import {loadAuditBriefingItems} from './briefing.store.ts'
 import {loadAuditCalendarEntries} from './calendar.ts'
 import {calendarDuties} from './calendar-duties.store.ts'
 import {auditOverviewCards} from './cards.ts'
@@ -28,10 +28,10 @@ import {teamAbilities} from './fieldwork/team/team.abilities.ts'
 import {firstSteps} from './first-steps.ts'
 import {annualReportApprovalKey} from './follow-up/annual-report/annual-report.ts'
 import {auditResultsLivePage} from './follow-up/annual-report/live.ts'
-import {noticesPath} from './follow-up/auditee/notice.ts'
+import {agencyAuditsPath} from './follow-up/auditee/notice.ts'
 import {findingsSheet} from './follow-up/finding/board/board.sheet.ts'
 import {exportFindingsJob} from './follow-up/finding/board/board.ts'
-import {findingEditionMatter} from './follow-up/finding/edition/edition.ts'
+import {findingEditionApprovalKey} from './follow-up/finding/edition/edition.ts'
 import {findingAgendaProposals} from './follow-up/finding/offer/offer.ts'
 import {findingRuleSubject} from './follow-up/finding/rule-subject/rule-subject.ts'
 import {loadTortAccessLists, tortAccessListener} from './follow-up/tort/tort.ties.ts'
@@ -39,10 +39,10 @@ import {buildFindingsImport} from './from-paper/finding-import.actions.ts'
 import {buildPlanItemsImport} from './from-paper/plan-import.actions.ts'
 import {panels} from './panels.ts'
 import {auditorRuleSubject} from './planning/auditor/auditor.rule-subject.ts'
-import {charterMatter} from './planning/charter/audit-charter.ts'
+import {charterApprovalKindName} from './planning/charter/audit-charter.ts'
 import {charterRuleSubject} from './planning/charter/charter.rule-subject.ts'
 import {longTermPlanMatter} from './planning/long-term-plan/long-term-audit-plan.ts'
-import {planMatter} from './planning/plan/annual-audit-plan.ts'
+import {annualPlanApprovalKindName} from './planning/plan/annual-audit-plan.ts'
 import {planRuleSubject} from './planning/plan/plan.rule-subject.ts'
 import {buildUniverseImport} from './planning/universe/universe-import.actions.ts'
 import {records} from './records.ts'
@@ -64,7 +64,7 @@ export {type QualityEvidenceRecords, qualityEvidenceLinkBuilders} from './fieldw
 export {
   type CompletedEngagement,
   completedEngagements,
-  engagementsById,
+  loadEngagementSummariesById,
 } from './fieldwork/engagement/completed.store.ts'
 export {engagementPath} from './fieldwork/engagement/engagement.ts'
 export {calculateMatrixRiskLevel, matrixRiskThresholds} from './fieldwork/matrix/matrix.ts'
@@ -124,11 +124,11 @@ export const audit: Module = {
     Engagement: async () => (await import('./fieldwork/report/distribution.mail.ts')).auditDocumentEmailSource,
   },
   approvalKinds: {
-    [planMatter]: async () => (await import('./planning/plan/annual-audit-plan.paper.ts')).planApproval,
+    [annualPlanApprovalKindName]: async () => (await import('./planning/plan/annual-audit-plan.paper.ts')).planApproval,
     [longTermPlanMatter]: async () =>
       (await import('./planning/long-term-plan/long-term-audit-plan.paper.ts')).longTermApproval,
-    [charterMatter]: async () => (await import('./planning/charter/audit-charter.paper.ts')).charterApproval,
-    [findingEditionMatter]: async () =>
+    [charterApprovalKindName]: async () => (await import('./planning/charter/audit-charter.paper.ts')).charterApproval,
+    [findingEditionApprovalKey]: async () =>
       (await import('./follow-up/finding/edition/edition.paper.ts')).findingEditionApproval,
     [engagementReportApprovalKey]: async () =>
       (await import('./fieldwork/report/report.paper.ts')).engagementReportApproval,
@@ -150,10 +150,10 @@ export const audit: Module = {
       (await import('./from-paper/annual-report.actions.ts')).annualReportNotedOnPaperHandler,
     'finding-issued': async () => ({label: 'auditPaper.act.issued', subject: 'Finding'}),
     'finding-followed-up': async () => ({label: 'followUp.kind.followed-up', subject: 'Finding'}),
-    [`${planMatter}-approved`]: async () =>
+    [`${annualPlanApprovalKindName}-approved`]: async () =>
       (await import('./from-paper/plan.actions.ts')).annualPlanApprovalOnPaperHandler,
     'risks-assessed': async () => (await import('./from-paper/plan.actions.ts')).riskAssessmentOnPaperHandler,
-    [`${charterMatter}-approved`]: async () =>
+    [`${charterApprovalKindName}-approved`]: async () =>
       (await import('./from-paper/approval.actions.ts')).charterApprovedOnPaperHandler,
     [`${longTermPlanMatter}-approved`]: async () =>
       (await import('./from-paper/approval.actions.ts')).longTermPlanApprovedOnPaperHandler,
@@ -170,7 +170,7 @@ export const audit: Module = {
   calendar: {deadline: auditTaskToCalendarEntry, entries: loadAuditCalendarEntries},
   firstSteps,
   tasks: taskSources,
-  briefing: auditBriefingNews,
+  briefing: loadAuditBriefingItems,
   overview: auditOverviewCards,
   panels,
   livePages: {
@@ -241,7 +241,7 @@ export const audit: Module = {
     },
     {
       label: 'auditee.nav',
-      href: noticesPath,
+      href: agencyAuditsPath,
       group: 'audit',
       order: 5,
       shows: (ability, actor) => actor.kind === 'account' && canSome(ability, 'read', 'AuditNotice'),

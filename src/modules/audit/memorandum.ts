@@ -15,10 +15,10 @@ import {
 } from '#services/approvals'
 import {
   type BuiltDocument,
+  type DocumentAuthorGuard,
   type DocumentBody,
   type DocumentTemplate,
   loadBodyWithCustomWording,
-  type RequireAuthor,
   type Wording,
 } from '#services/documents'
 import type {Day} from '#thai'
@@ -44,7 +44,7 @@ type MemorandumOptions = {
   requireProposer(db: Reader, caller: Caller, id: string, deps: Deps): Promise<{unitId: string; isDraft: boolean}>
 }
 
-type MemorandumTemplate = DocumentTemplate & {requireAuthor: RequireAuthor}
+type MemorandumTemplate = DocumentTemplate & {requireAuthor: DocumentAuthorGuard}
 
 export const defineAuditMemorandum = ({
   matter,

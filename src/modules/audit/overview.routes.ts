@@ -2,7 +2,7 @@ import {canSome, type Deps, type Translate} from '#core'
 import {notFound} from '#lib'
 import {loadRuleDeadlines, requireDueDate} from '#modules/compliance'
 import {type Day, daysBetween, fiscalYearOf, fiscalYearStart, formatDay} from '#thai'
-import {type Ctx, getPageReader, type PageReader, type Routes, show} from '#web'
+import {type Ctx, getPageReader, type PageViewerContext, type Routes, show} from '#web'
 import {auditPath, auditTabs} from './audit-tabs.ts'
 import {findAuditYearOrEmpty, listAuditYears} from './audit-year.store.ts'
 import {listUnfinishedEarlierAudits} from './fieldwork/engagement/still-open.ts'
@@ -39,7 +39,7 @@ type Step = {label: string; note: string; href: string; done: boolean}
  * Builds the planning overview, which shows the status of each of the year's planning steps and highlights the next
  * step.
  */
-function overviewPage(read: OverviewData, {ability, lang, today, t}: PageReader) {
+function overviewPage(read: OverviewData, {ability, lang, today, t}: PageViewerContext) {
   const {year, plan, due} = read
   const steps = buildPlanningSteps(read, lang, t)
   const done = steps.filter((step) => step.done).length
@@ -66,7 +66,7 @@ function overviewPage(read: OverviewData, {ability, lang, today, t}: PageReader)
   }
 }
 
-function buildPlanningSteps(read: OverviewData, lang: PageReader['lang'], t: Translate): Step[] {
+function buildPlanningSteps(read: OverviewData, lang: PageViewerContext['lang'], t: Translate): Step[] {
   const {year, things, assessed, assessment, longTerm, plan, edition, items, charter} = read
   const day = (of: string) => formatDay(of, lang, 'short')
   const step = (key: string, done: boolean, href: string, note: string): Step => ({

@@ -57,7 +57,7 @@ const auditDays: ResponsibilityKind = {
   dated: true,
   mayLapse: true,
   of: async (db, {officialId}, day, t) =>
-    (await store.listAuditorSlotsFrom(db, officialId, day)).map(({id, fromDay, toDay, ...row}) => ({
+    (await store.listRemainingAuditorSlots(db, officialId, day)).map(({id, fromDay, toDay, ...row}) => ({
       id,
       label: t('auditHandover.daysOf', {title: engagementLabel(row), fromDay: fromDay < day ? day : fromDay, toDay}),
       continues: (label) =>
@@ -98,7 +98,7 @@ const draftAudit: ResponsibilityKind = {
   pass: act.handOverDraftPlanItem,
 }
 
-const toPlannedItemResponsibility = (row: Awaited<ReturnType<typeof store.listAuditorUnstaffedItems>>[number]) => ({
+const toPlannedItemResponsibility = (row: Awaited<ReturnType<typeof store.listAuditorItemsWithoutTeam>>[number]) => ({
   id: row.id,
   label: `${row.what} · ${row.fiscalYear}`,
   href: `${planPath(row.planId)}#items`,
@@ -109,7 +109,7 @@ const plannedAudit: ResponsibilityKind = {
   label: 'auditHandover.plannedItems',
   columns: ['plan_item.auditors'],
   of: async (db, {officialId}, day) =>
-    (await store.listAuditorUnstaffedItems(db, officialId, day)).map(toPlannedItemResponsibility),
+    (await store.listAuditorItemsWithoutTeam(db, officialId, day)).map(toPlannedItemResponsibility),
   pass: act.handOverApprovedPlanItem,
   back: {
     of: async (db, {officialId}) =>
@@ -126,7 +126,7 @@ const peerReview: ResponsibilityKind = {
   label: 'auditHandover.peerReviews',
   columns: ['engagement_peer.account_id'],
   of: async (db, {accountId}, day) =>
-    (await store.listPeerReviewsFrom(db, accountId ?? '', day)).map((row) => ({
+    (await store.listUnexpiredPeerReviewAssignments(db, accountId ?? '', day)).map((row) => ({
       id: row.id,
       label: engagementLabel(row),
       href: teamPath(row.engagementId),

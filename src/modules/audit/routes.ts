@@ -1,4 +1,4 @@
-import type {DefinePages} from '#web'
+import type {PageRouteRegistrar} from '#web'
 import {analysisRoutes} from './analytics/analysis/analysis.routes.ts'
 import {ledgerRoutes} from './analytics/ledger/ledger.routes.ts'
 import {samplingCalculatorRoutes} from './analytics/sampling/calculator.routes.ts'
@@ -7,7 +7,7 @@ import {engagementRoutes} from './fieldwork/engagement/engagement.routes.ts'
 import {engagementCorrectionRoutes, engagementStepRoutes} from './fieldwork/engagement/step.routes.ts'
 import {matrixLibraryRoutes} from './fieldwork/matrix/library/library.routes.ts'
 import {matrixRoutes} from './fieldwork/matrix/matrix.routes.ts'
-import {matrixFillingRoutes} from './fieldwork/matrix/matrix-filling.routes.ts'
+import {matrixCopyAndProcedureRoutes} from './fieldwork/matrix/matrix-filling.routes.ts'
 import {meetingRoutes} from './fieldwork/meeting/audit-meeting.routes.ts'
 import {workingPaperRoutes} from './fieldwork/paper/working-paper.routes.ts'
 import {procedureLibraryRoutes} from './fieldwork/programme/library.routes.ts'
@@ -43,14 +43,14 @@ import {longTermItemRoutes, longTermPlanRoutes} from './planning/long-term-plan/
 import {carryOverRoutes, planDraftRoutes} from './planning/new-year/new-year.routes.ts'
 import {planRoutes} from './planning/plan/annual-audit-plan.routes.ts'
 import {riskRoutes} from './planning/risk/risk-assessment.routes.ts'
-import {riskCarryRoutes, riskGridRoutes} from './planning/risk/risk-grid.routes.ts'
+import {riskGridRoutes, riskScoreCarryForwardRoutes} from './planning/risk/risk-grid.routes.ts'
 import {scheduleRoutes} from './planning/schedule/schedule.routes.ts'
 import {hoursRoutes} from './planning/schedule/work-hours.routes.ts'
 import {universeRoutes} from './planning/universe/auditable.routes.ts'
 import {universeImportRoutes} from './planning/universe/universe-import.routes.ts'
 
 /** Registers all routes of the audit module. The order matters, because the first matching route handles a request. */
-export const routes: DefinePages = (router, deps) => {
+export const routes: PageRouteRegistrar = (router, deps) => {
   auditOverviewRoutes(router, deps)
   draftDiscardRoutes(router, deps)
   fromPaperRoutes(router, deps)
@@ -60,7 +60,7 @@ export const routes: DefinePages = (router, deps) => {
   universeImportRoutes(router, deps)
   riskRoutes(router, deps)
   riskGridRoutes(router, deps)
-  riskCarryRoutes(router, deps)
+  riskScoreCarryForwardRoutes(router, deps)
   universeRoutes(router, deps)
   charterRoutes(router, deps)
   longTermPlanRoutes(router, deps)
@@ -73,7 +73,7 @@ export const routes: DefinePages = (router, deps) => {
   programmeRoutes(router, deps)
   matrixLibraryRoutes(router, deps)
   matrixRoutes(router, deps)
-  matrixFillingRoutes(router, deps)
+  matrixCopyAndProcedureRoutes(router, deps)
   meetingRoutes(router, deps)
   referralRoutes(router, deps)
   hoursRoutes(router, deps)

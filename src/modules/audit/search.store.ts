@@ -9,7 +9,7 @@ import {engagementPath} from './fieldwork/engagement/engagement.ts'
 import {workingPaperPath} from './fieldwork/paper/working-paper.ts'
 import {distributionPath} from './fieldwork/report/distribution.ts'
 import {documentRequestsPath} from './fieldwork/request/document-request.ts'
-import {agencyFindingPath, agencyRequestPath, noticePath} from './follow-up/auditee/notice.ts'
+import {agencyFindingPath, agencyRequestPath, auditeeNoticePath} from './follow-up/auditee/notice.ts'
 import {findingPath, findingTextParts} from './follow-up/finding/finding.ts'
 import {externalFindingSources} from './follow-up/finding/others/others.ts'
 import {tortPath} from './follow-up/tort/tort.ts'
@@ -120,7 +120,7 @@ const engagements = createIndexedSource({
   readable: (ability) =>
     sql<SqlBool>`(${visible(ability, 'read', 'Engagement', 'engagement')} or ${visible(ability, 'read', 'AuditNotice', 'engagement')})`,
   show: (row, ability) => ({
-    href: (can(ability, 'read', 'Engagement', row) ? engagementPath : noticePath)(row.id),
+    href: (can(ability, 'read', 'Engagement', row) ? engagementPath : auditeeNoticePath)(row.id),
     title: row.title,
     under: `${withAgencyName(row).agencyName} · ${row.fiscalYear}`,
   }),

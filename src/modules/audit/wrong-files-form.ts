@@ -2,12 +2,12 @@ import type {Translate} from '#core'
 import {conflict, idPattern} from '#lib'
 import {buildScanOptions} from '#services/from-paper'
 import {correctionReason, field, type Input} from '#web'
-import {requiredTickedIds} from '#web/fields'
+import {requiredCheckboxIdsSchema} from '#web/fields'
 
 const fields = {
   wrongScans: field.custom(
     {kind: 'checkboxes', label: 'auditCorrection.files.choice'},
-    requiredTickedIds().refine((ids) => ids.every((id) => idPattern.test(id)), 'form.choiceUnknown'),
+    requiredCheckboxIdsSchema().refine((ids) => ids.every((id) => idPattern.test(id)), 'form.choiceUnknown'),
   ),
   reason: correctionReason,
 }

@@ -1,9 +1,9 @@
 import type {DefineAbilities} from '#core'
 import {
-  barredItemsKey,
   barredProjectsKey,
   chairManagedItemsKey,
   chairManagedMeetingsKey,
+  inaccessibleAgendaItemsKey,
   itemsWithHiddenFollowUpKey,
   secretPaperItemsKey,
 } from './ties.ts'
@@ -83,7 +83,7 @@ export const abilities: DefineAbilities = ({actor, allow, forbid, has, units, ti
   }
   if (has('committee-secretary', 'committee-member'))
     for (const subject of ['Resolution', 'OversightProject'] as const) allow('follow', subject)
-  const barred = tied(barredItemsKey)
+  const barred = tied(inaccessibleAgendaItemsKey)
   if (barred.length === 0) return
   forbid(['read', 'edit', 'hear'], 'AgendaItem', {id: {$in: barred}})
   forbid(['read', 'edit'], 'Resolution', {itemId: {$in: barred}})

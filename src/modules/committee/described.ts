@@ -1,9 +1,9 @@
 // The API description of the list of meetings.
 import {
   type ApiListDescription,
+  apiDateSchema,
   badge,
   buildOptionalPathSchema,
-  day,
   href,
   id,
   opaqueObjects,
@@ -24,7 +24,7 @@ export const lists: Record<string, ApiListDescription> = {
       href,
       name: text.describe('Its number and year, in words.'),
       committee: text.describe('The name of the committee.'),
-      heldOn: day.describe('The day on which it is or was held.'),
+      heldOn: apiDateSchema.describe('The day on which it is or was held.'),
       startsAt: text.describe('The time in Thailand, such as 09:30; empty if a meeting from paper has none.'),
       place: text.describe('Where it meets, or a note that it is online or the place is not recorded.'),
       badge,

@@ -50,21 +50,21 @@ import {loadCommitteeAccessLists} from './ties.ts'
 export {matchInterestConflicts} from './agenda/recusal.ts'
 export {committeesOfKind, findCommitteeName, listRecentHeldMeetings} from './committee-lookup.store.ts'
 export {findMeetingCalendarEntry} from './meeting/meeting.calendar.ts'
-export type {MatterRecipient} from './offer/source.actions.ts'
+export type {CommitteePersonWithCaseAccess} from './offer/source.actions.ts'
 export {
   addMatterParties,
+  addToAgendaBypassingSecretary,
   listMatterRecipients,
   makeMatterSecret,
-  placeOfferWithoutSecretary,
   proposeSecretAgendaItem,
   withdrawOfferedMatter,
 } from './offer/source.actions.ts'
 export {
-  committeeOfProvince,
   findItemOfPendingMeeting,
+  findProvinceCommitteeByKind,
   listOfferedMatters,
   listScheduledMeetings,
-  type OfferedMatter,
+  type MatterProposedForAgenda,
 } from './offer/source.store.ts'
 export {noPenalty, type Penalty, parsePenalties, penalties} from './resolution/penalty.ts'
 export {formatResolutionText} from './resolution/resolution-wording.ts'

@@ -1,7 +1,7 @@
 import type {PanelLoader} from '#web'
 import {meetingMemberPanels} from './meeting/members.panel.ts'
 import {minutesPanels} from './minutes/minutes.panel.ts'
-import {memberProposalPanels, offerPanels} from './offer/offer.panel.ts'
+import {loadAgendaProposalPanels, memberProposalPanels} from './offer/offer.panel.ts'
 import {oversightPanels} from './oversight/oversight.panel.ts'
 import {questionPanels} from './question/question.panel.ts'
 import {resolutionLetterPanels} from './resolution/resolution-letter.panel.ts'
@@ -9,7 +9,7 @@ import {statisticsPanels} from './statistics/statistics.panel.ts'
 
 /** What committees add to the pages of other records. */
 export const panels: PanelLoader = async (...args) => [
-  ...(await offerPanels(...args)),
+  ...(await loadAgendaProposalPanels(...args)),
   ...(await minutesPanels(...args)),
   ...(await resolutionLetterPanels(...args)),
   ...(await oversightPanels(...args)),

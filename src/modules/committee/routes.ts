@@ -1,4 +1,4 @@
-import type {DefinePages} from '#web'
+import type {PageRouteRegistrar} from '#web'
 import {agendaRoutes, interestDeclarationRoutes} from './agenda/agenda-item.routes.ts'
 import {agendaAttachmentRoutes} from './agenda/agenda-papers.routes.ts'
 import {itemCopyRoutes} from './agenda/item-copy.routes.ts'
@@ -11,7 +11,7 @@ import {correctionRoutes} from './correction/correction.routes.ts'
 import {pastMeetingRoutes, resolutionImportRoutes} from './from-paper/past-meeting.routes.ts'
 import {meetingRoutes} from './meeting/meeting.routes.ts'
 import {minutesRoutes} from './minutes/minutes.routes.ts'
-import {offerRoutes} from './offer/offer.routes.ts'
+import {proposedAgendaItemRoutes} from './offer/offer.routes.ts'
 import {proposalRoutes} from './offer/proposal.routes.ts'
 import {oversightLetterRoutes} from './oversight/letter.routes.ts'
 import {oversightRoutes} from './oversight/oversight.routes.ts'
@@ -27,11 +27,11 @@ import {roomRoutes} from './room/room.routes.ts'
 import {statisticsRoutes} from './statistics/statistics.routes.ts'
 
 /** All pages of this module, in the order in which addresses are matched. */
-export const routes: DefinePages = (router, deps) => {
+export const routes: PageRouteRegistrar = (router, deps) => {
   memberRoutes(router, deps)
   committeeRoutes(router, deps)
   statisticsRoutes(router, deps)
-  offerRoutes(router, deps)
+  proposedAgendaItemRoutes(router, deps)
   pastMeetingRoutes(router, deps)
   resolutionImportRoutes(router, deps)
   meetingRoutes(router, deps)

@@ -4,7 +4,7 @@ import {canSome, type Reader, visible} from '#core'
 import {createIndexedSource, parseSearchCursor, type SearchSource} from '#services/search'
 import {agendaItemSearchSource, enclosureSearchSource, formatMeetingSearchLabel} from './agenda/agenda-search.store.ts'
 import {meetingPath, meetingSubject} from './meeting/meeting.ts'
-import {draftLetterNumber} from './oversight/letter.ts'
+import {unsignedLetterNumberPlaceholder} from './oversight/letter.ts'
 import {projectPath, projectSubject} from './oversight/oversight.ts'
 import {findResolutionsByTerms} from './register/register.store.ts'
 import {resolutionPath, resolutionSubject} from './resolution/resolution.ts'
@@ -74,7 +74,7 @@ const oversightLetters = createIndexedSource({
     db
       .selectFrom('oversightLetter')
       .innerJoin('oversightProject', 'oversightProject.id', 'oversightLetter.projectId')
-      .where('oversightLetter.letter', '<>', draftLetterNumber)
+      .where('oversightLetter.letter', '<>', unsignedLetterNumberPlaceholder)
       .select(['oversightLetter.id', 'projectId', 'letter', 'answerLetter', 'sentOn', 'oversightProject.name']),
   follows: {[projectSubject]: 'oversightLetter.projectId'},
   texts: ({letter, answerLetter}) => [letter, answerLetter],

@@ -32,7 +32,7 @@ const itemsNamingOfficialQuery = cachedQuery((db: Reader, {officialId}: {officia
  * committee. For an item that was carried over, the same item on earlier agendas is included. A secretary is also
  * excluded from every item that concerns them personally, even from before they became secretary.
  */
-export async function listItemsBarredToActor(db: Reader, actor: Actor, seats: readonly OwnSeat[]): Promise<string[]> {
+export async function listRecusedAgendaItemIds(db: Reader, actor: Actor, seats: readonly OwnSeat[]): Promise<string[]> {
   const {accountId, officialId} = actor
   const people = [accountId, officialId, ...seats.map(({id}) => id)].filter((id) => id !== null)
   const isSecretary = hasRole(actor, 'committee-secretary')
@@ -85,7 +85,7 @@ export async function listItemsHiddenFromTaskOwner(db: Reader, actor: Actor): Pr
   const naming = actor.officialId === null ? [] : await itemsNamingOfficialQuery(db, {officialId: actor.officialId})
   return withFollowUpItemIds(db, [
     ...naming.map(({itemId}) => itemId),
-    ...(await listItemsBarredToActor(db, actor, seats)),
+    ...(await listRecusedAgendaItemIds(db, actor, seats)),
   ])
 }
 

@@ -1,20 +1,20 @@
 // The ID lists that committee permissions use: the items hidden from a recused user, and the items that a chair manages
 // in place of the secretary.
 
-import {type ActorLinks, hasRole, type LoadActorLinks} from '#core'
+import {type ActorAccessListLoader, type ActorLinks, hasRole} from '#core'
 import {pluckIds} from '#lib'
 import {
   listFollowedUpItemIds,
   listFollowedUpProjectIds,
-  listItemsBarredToActor,
   listItemsManagedByChair,
+  listRecusedAgendaItemIds,
   listSecretItemsFromPaperMinutes,
   seatsOfActor,
   withFollowUpItemIds,
 } from './ties.store.ts'
 
 declare module '#core' {
-  interface ActorLinkLists {
+  interface ActorLinkedRecordIds {
     'committee.barred-items': string[]
     'committee.barred-origins': string[]
     'committee.barred-projects': string[]
@@ -24,7 +24,7 @@ declare module '#core' {
   }
 }
 
-export const barredItemsKey = 'committee.barred-items'
+export const inaccessibleAgendaItemsKey = 'committee.barred-items'
 export const itemsWithHiddenFollowUpKey = 'committee.barred-origins'
 export const barredProjectsKey = 'committee.barred-projects'
 export const chairManagedItemsKey = 'committee.entrusted-items'
@@ -36,19 +36,19 @@ export const secretPaperItemsKey = 'committee.secret-copies'
  * recusal, and those that the user manages as chair in place of a recused secretary. Hidden items stay hidden whatever
  * other roles the user has.
  */
-export const loadCommitteeAccessLists: LoadActorLinks = async (db, actor): Promise<ActorLinks> => {
+export const loadCommitteeAccessLists: ActorAccessListLoader = async (db, actor): Promise<ActorLinks> => {
   if (!hasRole(actor, 'committee-member', 'committee-secretary')) return {}
   const seats = await seatsOfActor(db, actor)
   const committeeIds = actor.grants.flatMap(({role, scopeId}) =>
     role === 'committee-member' && scopeId ? [scopeId] : [],
   )
   const [barred, entrusted, secret] = await Promise.all([
-    listItemsBarredToActor(db, actor, seats),
+    listRecusedAgendaItemIds(db, actor, seats),
     hasRole(actor, 'committee-member') ? listItemsManagedByChair(db, seats) : [],
     committeeIds.length > 0 ? listSecretItemsFromPaperMinutes(db, {committeeIds}) : [],
   ])
   return {
-    [barredItemsKey]: await withFollowUpItemIds(db, barred),
+    [inaccessibleAgendaItemsKey]: await withFollowUpItemIds(db, barred),
     [itemsWithHiddenFollowUpKey]: await listFollowedUpItemIds(db, barred),
     [barredProjectsKey]: await listFollowedUpProjectIds(db, barred),
     [secretPaperItemsKey]: await withFollowUpItemIds(db, pluckIds(secret)),

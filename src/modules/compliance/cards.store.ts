@@ -2,7 +2,7 @@
 import {type Expression, type SqlBool, sql} from 'kysely'
 import {type Reader, withoutIndex} from '#core'
 import type {Day} from '#thai'
-import {urgenciesOfOutcome} from './result.ts'
+import {listUrgencyRanksForOutcome} from './result.ts'
 import {excludeGoodPracticeCondition} from './result-list.store.ts'
 import {ResultIdsCondition} from './visible-results.store.ts'
 
@@ -12,8 +12,13 @@ const breached = sql<SqlBool>`rule_result.outcome = 'breached' and ${excludeGood
 /**
  * Counts the breaches that are current or ended after a date, grouped by the dates on which they were found and ended.
  */
-export async function countBreachSpans(db: Reader, visible: Expression<SqlBool>, after: Day, current = visible) {
-  const isUrgent = sql<SqlBool>`urgency in (${sql.join(urgenciesOfOutcome('breached'))})`
+export async function countBreachesByDateRange(
+  db: Reader,
+  visible: Expression<SqlBool>,
+  after: Day,
+  current = visible,
+) {
+  const isUrgent = sql<SqlBool>`urgency in (${sql.join(listUrgencyRanksForOutcome('breached'))})`
   const [ongoing, ended] = await Promise.all([
     db
       .selectFrom('ruleResult')

@@ -1,12 +1,12 @@
 import {cached, type Deps, type Module, type SqlCondition, type Translate} from '#core'
 import {buildNoDataCard, buildOverviewCard, type OverviewCard} from '#services/briefing'
 import {addDays, type Day, formatNumber} from '#thai'
-import {type PageReader, withQuery} from '#web'
+import {type PageViewerContext, withQuery} from '#web'
 import {buildBarChart, buildColumnChart, buildTrendChart} from '#web/charts'
 import {compliancePaths} from './addresses.ts'
-import {countBreachesByCheckedDay, countBreachSpans} from './cards.store.ts'
+import {countBreachesByCheckedDay, countBreachesByDateRange} from './cards.store.ts'
 import {loadCheckState} from './check.store.ts'
-import {listSeparatelyCheckedDates} from './day-result.store.ts'
+import {listAsOfCheckDates} from './day-result.store.ts'
 import {countForecastByWeek, listVisibleForecast} from './forecast/forecast.page.ts'
 import {defaultForecastDays} from './forecast/forecast.ts'
 import {countVisibleResults, sumResultCounts} from './result-counts.store.ts'
@@ -24,7 +24,7 @@ export const complianceOverviewCards: NonNullable<Module['overview']> = async (d
 
 export async function loadComplianceResultCards(
   deps: Deps,
-  {ability, today, lang, t}: PageReader,
+  {ability, today, lang, t}: PageViewerContext,
 ): Promise<OverviewCard[]> {
   const {db} = deps
   const breaches = {
@@ -78,9 +78,9 @@ export async function loadComplianceResultCards(
  */
 const pastBreaches = cached(async (db, visible: SqlCondition, current: SqlCondition, firstOn: Day, asOf: Day) => {
   const from = addDays(asOf, -7 * weeksBack)
-  const checked = (await listSeparatelyCheckedDates(db)).filter(({day}) => from <= day && day < firstOn)
+  const checked = (await listAsOfCheckDates(db)).filter(({day}) => from <= day && day < firstOn)
   const ofDays = checked.length > 0 ? await countBreachesByCheckedDay(db, visible, from, firstOn) : []
-  const spans = await countBreachSpans(db, visible, from, current)
+  const spans = await countBreachesByDateRange(db, visible, from, current)
   const weekly = Array.from({length: weeksBack}, (_, at) => addDays(from, 7 * at))
   const earlierDays = [firstOn, ...weekly.filter((day) => day > firstOn)].filter((day) => from <= day && day < asOf)
   const openOn = (day: Day) => spans.filter((it) => it.asOf <= day && (it.endedOn === null || day < it.endedOn))

@@ -5,19 +5,19 @@ import {type Catalogue, loadCatalogue} from '#core/rules/engine'
 import {createObjectCache} from '#lib'
 import type {Day} from '#thai'
 import {bangkokDay} from '#thai'
-import {applyRuleChanges, type OfficeCatalogue} from './change/apply.ts'
+import {applyRuleChanges, type OfficeRuleCatalogue} from './change/apply.ts'
 import {type AppliedRuleChange, withTrialRuleChange} from './change/office-law.ts'
 import {listRuleSubjects} from './rule-subject.ts'
 
 const folder = fileURLToPath(new URL('../../../rules/', import.meta.url))
 
-const shippedCatalogueCache = new WeakMap<readonly Module[], OfficeCatalogue>()
+const shippedCatalogueCache = new WeakMap<readonly Module[], OfficeRuleCatalogue>()
 
 /**
  * The rules of law for the subjects that modules declare, read from `rules/` once.
  * @throws CatalogueError naming every wrong file and property
  */
-export function loadBuiltInRuleCatalogue({modules}: {modules: readonly Module[]}): OfficeCatalogue {
+export function loadBuiltInRuleCatalogue({modules}: {modules: readonly Module[]}): OfficeRuleCatalogue {
   const read = shippedCatalogueCache.get(modules)
   if (read) return read
   const subjects = listRuleSubjects(modules).map(({subject}) => subject)
@@ -28,10 +28,10 @@ export function loadBuiltInRuleCatalogue({modules}: {modules: readonly Module[]}
 
 export type LawDeps = Pick<Deps, 'modules' | 'officeLaw'>
 
-const officeCatalogueCache = createObjectCache<object, OfficeCatalogue>(1)
+const officeCatalogueCache = createObjectCache<object, OfficeRuleCatalogue>(1)
 
 /** The shipped rules with the changes that the office has approved. */
-export function currentRuleCatalogue(deps: LawDeps): OfficeCatalogue {
+export function currentRuleCatalogue(deps: LawDeps): OfficeRuleCatalogue {
   const {changes, today} = deps.officeLaw
   const shipped = loadBuiltInRuleCatalogue(deps)
   return changes.length === 0
@@ -52,7 +52,7 @@ export function ruleCitationOnDate(deps: LawDeps, ruleId: string, day: Day): Rul
 }
 
 /** Returns the current rules, each with the citation and certainty that it had on the given date. */
-export function ruleCatalogueOnDate(deps: LawDeps, day: Day): OfficeCatalogue {
+export function ruleCatalogueOnDate(deps: LawDeps, day: Day): OfficeRuleCatalogue {
   const now = currentRuleCatalogue(deps)
   if (day >= deps.officeLaw.today || deps.officeLaw.changes.length === 0) return now
   const rules = new Map(now.rules)

@@ -5,7 +5,7 @@ import type {Day} from '#thai'
 import {listRulesOfSubject} from './catalogue.ts'
 import {acquireCheckLock, type CheckState} from './check.store.ts'
 import {type EvaluationRules, evaluateRecords} from './evaluate-records.ts'
-import type {RecordRange} from './result.store.ts'
+import type {RecordIdsOrRange} from './result.store.ts'
 import type {EvaluatedResult} from './result.ts'
 
 export type CheckOptions = {
@@ -64,7 +64,7 @@ export type CheckContext = EvaluationRules & {
 }
 
 /** The record type, rules and range of records covered by one batch of a compliance check. */
-export type ResultScope = {subject: string; rules: readonly string[]; stretch: RecordRange}
+export type ResultScope = {subject: string; rules: readonly string[]; stretch: RecordIdsOrRange}
 
 /** Stores the results of one batch of a compliance check, and returns how many of them changed. */
 export type SaveResults = (tx: Tx, of: ResultScope, found: EvaluatedResult[]) => Promise<number>
@@ -87,7 +87,7 @@ export const listRulesToCheck = ({catalogue, options}: CheckContext, ruleSubject
  * Returns the context to use for checking one record type. For a secret type, this is a copy with its own counters, so
  * that neither the check's report nor its progress reveals how many secret records exist.
  */
-export const isolateSecretCounts = (check: CheckContext, {secret}: RuleSubject): CheckContext =>
+export const withSeparateCountersIfSecret = (check: CheckContext, {secret}: RuleSubject): CheckContext =>
   secret ? {...check, done: {...check.done}, options: {}} : check
 
 /** Checks all records of a subject, or those after `resumeAfter`, in batches ordered by ID. */
@@ -103,7 +103,7 @@ export async function checkAllRecords(
   while (!isCheckAborted(check)) {
     const from: string | null = after
     const {through}: {through: string | null} = await runCheckStep(
-      isolateSecretCounts(check, ruleSubject),
+      withSeparateCountersIfSecret(check, ruleSubject),
       async (tx) => {
         const records = await loadFactsForCheck(check, tx, ruleSubject, {after: from, limit})
         const through = records.length < limit ? null : (records.at(-1)?.id ?? null)
@@ -128,7 +128,7 @@ export async function checkRecordsByIds(
   const limit = batchSizeFor(rules)
   for (let from = 0; from < ids.length && !isCheckAborted(check); from += limit) {
     const some = ids.slice(from, from + limit)
-    await runCheckStep(isolateSecretCounts(check, ruleSubject), async (tx) => {
+    await runCheckStep(withSeparateCountersIfSecret(check, ruleSubject), async (tx) => {
       const records = await loadFactsForCheck(check, tx, ruleSubject, {ids: some})
       const found = await evaluateAndYield(check, ruleSubject, rules, records)
       const changed = await saveResults(tx, resultScopeOf(ruleSubject, rules, {ids: some}), found)
@@ -156,7 +156,7 @@ async function evaluateAndYield(check: CheckContext, ...of: [RuleSubject, readon
   return found
 }
 
-const resultScopeOf = ({subject}: RuleSubject, rules: readonly Rule[], stretch: RecordRange): ResultScope => ({
+const resultScopeOf = ({subject}: RuleSubject, rules: readonly Rule[], stretch: RecordIdsOrRange): ResultScope => ({
   subject: subject.name,
   rules: rules.map(({id}) => id),
   stretch,

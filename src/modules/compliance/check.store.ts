@@ -69,7 +69,7 @@ export async function markForRecheck({db, now, actor}: Tx, marks: {subject: stri
   await insertMany(db, 'checkPending', rows)
 }
 
-export const listRecheckMarks = (db: Reader, subject: string) =>
+export const listRecordsMarkedForRecheck = (db: Reader, subject: string) =>
   db.selectFrom('checkPending').select(['id', 'subjectId']).where('subject', '=', subject).execute()
 
 const firstMark = cachedQuery((db) => db.selectFrom('checkPending').select(sql.lit(1).as('found')).limit(sql.lit(1)))

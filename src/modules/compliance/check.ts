@@ -19,13 +19,13 @@ import {
 } from './check-steps.ts'
 import {checkRuleSubject, updateCurrentResults} from './current-check.ts'
 import {
-  countDayResults,
+  countResultsAsOfDate,
   deleteObsoleteDayResults,
   listStoredDayResults,
-  saveCheckedDay,
+  markRulesCheckedForDate,
   writeDayResults,
 } from './day-result.store.ts'
-import {fingerprintRules, periodsByRule} from './law.ts'
+import {buildValidityPeriodsByRule, fingerprintRules} from './law.ts'
 import {loadOfficeParameters} from './office-parameter.store.ts'
 import {loadRecordsBeginDates} from './records-begin.ts'
 import {alertRemovedBreaches} from './removal/removal.actions.ts'
@@ -46,7 +46,7 @@ async function checkAsOfDate(check: CheckContext, day: Day): Promise<CheckReport
   if (!isCheckAborted(check)) await finishAsOfCheck(check, day)
   return buildCheckReport(
     check,
-    await countDayResults(deps.db, day, options.rule ?? null, secretRuleSubjectNames(deps.modules)),
+    await countResultsAsOfDate(deps.db, day, options.rule ?? null, secretRuleSubjectNames(deps.modules)),
   )
 }
 
@@ -67,9 +67,9 @@ async function finishAsOfCheck(check: CheckContext, day: Day): Promise<void> {
     await acquireCheckLock(tx.db)
     if (!options.rule) {
       await deleteObsoleteDayResults(tx.db, day, [...catalogue.rules.keys()])
-      await saveCheckedDay(tx.db, day, tx.now)
+      await markRulesCheckedForDate(tx.db, day, tx.now)
     }
-    const counted = await countDayResults(tx.db, day, options.rule ?? null, secretRuleSubjectNames(deps.modules))
+    const counted = await countResultsAsOfDate(tx.db, day, options.rule ?? null, secretRuleSubjectNames(deps.modules))
     recordCheckRun(tx, buildCheckReport(check, counted), options.rule)
   })
 }
@@ -123,7 +123,7 @@ export async function loadCheckContext(deps: Deps, caller: Caller, options: Chec
   const numbers = await loadOfficeParameters(deps.db)
   const calendar = await holidayCalendar(deps.db)
   const rules = [...catalogue.rules.values()]
-  const periods = periodsByRule(rules, numbers)
+  const periods = buildValidityPeriodsByRule(rules, numbers)
   const off = await deps.modulesOff(deps.db)
   const inUse = deps.modules.filter(({name}) => !off.includes(name))
   const recordsBegin = await loadRecordsBeginDates(deps.db, inUse, today)

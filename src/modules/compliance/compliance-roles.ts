@@ -5,7 +5,8 @@ import {isSingleRecordRole} from '#services/accounts'
  * Whether the user has any role beyond access to a single record. A user without one can read that record's results,
  * but gets no tasks to correct them.
  */
-export const hasOfficeRole = ({grants}: Actor): boolean => grants.some(({role}) => !isSingleRecordRole(role))
+export const hasRoleBeyondSingleRecord = ({grants}: Actor): boolean =>
+  grants.some(({role}) => !isSingleRecordRole(role))
 
 const observerRoles: Role[] = ['governor', 'deputy-governor', 'head-of-office', 'front-office']
 

@@ -9,7 +9,7 @@ import {
   acquireCheckLock,
   deleteCheckCursors,
   deleteRecheckMarks,
-  listRecheckMarks,
+  listRecordsMarkedForRecheck,
   saveCheckCursor,
   saveCheckState,
 } from './check.store.ts'
@@ -35,7 +35,7 @@ import {
   listRecordsDueForRecheck,
   listStoredResults,
   listSubjectRulePairs,
-  writeResultDifference,
+  saveChangedRuleResults,
 } from './result.store.ts'
 import {diffResults, type ResultDifference} from './result.ts'
 import {secretRuleSubjectNames} from './rule-subject.ts'
@@ -75,7 +75,7 @@ export async function checkRuleSubject(check: CheckContext, ruleSubject: RuleSub
   const subject = ruleSubject.subject.name
   const rules = listRulesToCheck(check, ruleSubject)
   if (rules.length === 0) return false
-  const pending = await listRecheckMarks(deps.db, subject)
+  const pending = await listRecordsMarkedForRecheck(deps.db, subject)
   const marksOfAll = pending.flatMap(({id, subjectId}) => (subjectId === null ? id : []))
   const marked = [...new Set(pending.flatMap(({subjectId}) => subjectId ?? []))]
   // All periods of a recurring duty are checked again on each new day, because a new period may have begun without any
@@ -146,7 +146,7 @@ const saveCurrentResults =
 async function saveDifference(tx: Tx, check: CheckContext, difference: ResultDifference): Promise<number> {
   await recordRemovedBreaches(tx, check, difference)
   await updateFollowUpOccurrenceKeys(tx, difference)
-  return writeResultDifference(tx.db, difference, {asOf: check.asOf, now: tx.now})
+  return saveChangedRuleResults(tx.db, difference, {asOf: check.asOf, now: tx.now})
 }
 
 /** Removes the results of rules that are no longer in the catalogue, and of subjects that are no longer checked. */

@@ -4,7 +4,7 @@ import type {Day} from '#thai'
 import type {ResultScope, ResultTotals} from './check-steps.ts'
 import {recordRangeConditions} from './result.store.ts'
 import type {EvaluatedResult, ResultDifference} from './result.ts'
-import type {RuleResultOfDayTable} from './tables.ts'
+import type {AsOfDateResultTable} from './tables.ts'
 
 /**
  * Lists the results that were stored for these records and rules the last time that compliance was checked as of `day`.
@@ -48,7 +48,7 @@ const toDayResultRow = (
     occurrence,
     late,
   }: EvaluatedResult,
-): RuleResultOfDayTable => ({
+): AsOfDateResultTable => ({
   id: newId(),
   day,
   subject,
@@ -70,7 +70,7 @@ export const deleteObsoleteDayResults = (db: Writer, day: Day, rules: readonly s
   db.deleteFrom('ruleResultOfDay').where('day', '=', day).where('ruleId', 'not in', rules).execute()
 
 /** How many results of a day have each outcome, for one rule or for all, and for how many records. */
-export async function countDayResults(
+export async function countResultsAsOfDate(
   db: Reader,
   day: Day,
   rule: string | null,
@@ -99,9 +99,8 @@ export async function countDayResults(
 }
 
 /** Records that all rules have been checked as of this date. */
-export const saveCheckedDay = (db: Writer, day: Day, checkedAt: string) =>
+export const markRulesCheckedForDate = (db: Writer, day: Day, checkedAt: string) =>
   upsert(db, 'checkedDay', {day, checkedAt}, ['day'], {checkedAt}).execute()
 
 /** Lists the dates for which a separate as-of check was run, earliest first. */
-export const listSeparatelyCheckedDates = (db: Reader) =>
-  db.selectFrom('checkedDay').selectAll().orderBy('day').execute()
+export const listAsOfCheckDates = (db: Reader) => db.selectFrom('checkedDay').selectAll().orderBy('day').execute()

@@ -1,6 +1,6 @@
 import {inBatches, type Tx} from '#core'
 import {pluckIds} from '#lib'
-import {wipeServiceData} from '#services/disposal'
+import {wipeDataAttachedToRecords} from '#services/disposal'
 import {acquireCheckLock} from './check.store.ts'
 import {resultSubject} from './follow-up/follow-up.ts'
 import {deleteResultFollowUps} from './follow-up/index.ts'
@@ -29,7 +29,7 @@ export async function deleteResultsOfRecords(tx: Tx, subject: string, ids: strin
       .select('id')
       .where('subject', '=', subject)
       .where('subjectId', 'in', some)
-    await wipeServiceData(tx, {[resultSubject]: pluckIds(await results.execute())})
+    await wipeDataAttachedToRecords(tx, {[resultSubject]: pluckIds(await results.execute())})
   })
   for (const table of tables)
     await inBatches(ids, (some) =>

@@ -3,8 +3,8 @@ import {z} from 'zod'
 import {ruleAuthorities, ruleOutcomes, ruleSeverities} from '#core/rules'
 import {
   type ApiListDescription,
+  apiDateSchema,
   buildOptionalPathSchema,
-  day,
   href,
   id,
   nullableText,
@@ -58,16 +58,16 @@ export const lists: Record<string, ApiListDescription> = {
       ),
       doubt: nullableText.describe('A caution where the citation is uncertain or the result is `missed`; else null.'),
       assignee: nullableText.describe('Who has still to see to it; null if nobody.'),
-      exceptedUntil: day.nullable().describe('The last day of its exception; null without one.'),
+      exceptedUntil: apiDateSchema.nullable().describe('The last day of its exception; null without one.'),
       isPast: z.boolean().describe('A breach by an act that was done late or wrongly, not by one that is still owed.'),
       heading: text.describe('For a breach, what went wrong. Otherwise the title of the rule.'),
       isLate: z.boolean().describe('A breach by a duty that was done after its deadline.'),
       occurrence: z
         .string()
         .describe('Tells apart the results of a duty that one record owes several times. Otherwise empty.'),
-      since: day.describe('Since when the checks have found this outcome.'),
-      dueOn: day.nullable().describe('The deadline; null without one.'),
-      nextOn: day.nullable().describe('When a recurring duty is next due; else null.'),
+      since: apiDateSchema.describe('Since when the checks have found this outcome.'),
+      dueOn: apiDateSchema.nullable().describe('The deadline; null without one.'),
+      nextOn: apiDateSchema.nullable().describe('When a recurring duty is next due; else null.'),
     },
     page: {
       ...pickListFields(

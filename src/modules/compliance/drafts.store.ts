@@ -79,14 +79,14 @@ export function draftWarningCondition(db: Reader, deps: LawDeps, {on, includesDe
  * Builds the SQL condition for entries in the log of removed breaches that were really only warnings about drafts.
  * Earlier Mukda releases logged those too.
  */
-export const draftRemovalCondition = (db: Reader, deps: LawDeps): SqlCondition =>
+export const removedDraftWarningCondition = (db: Reader, deps: LawDeps): SqlCondition =>
   draftWarningCondition(db, deps, {on: sql`rule_result.removed_on`})
 
 /**
  * Whether a stored breach is only a warning about a draft record. The record's current status is not enough, because it
  * may have been approved since the breach was found. The reasons stored with the breach are therefore examined too.
  */
-export async function isDraftWarning(db: Reader, deps: Deps, breach: RuleResultTable): Promise<boolean> {
+export async function isWarningAboutDraftRecord(db: Reader, deps: Deps, breach: RuleResultTable): Promise<boolean> {
   const {id, subject, dueOn, countsOn, grounds, asOf} = breach
   if (dueOn !== null || !draftableSubjects(deps).some(({ruleSubject}) => ruleSubject.subject.name === subject))
     return false

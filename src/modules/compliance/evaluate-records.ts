@@ -5,7 +5,7 @@ import {
   computeRuleOutcome,
   evaluateCompiledRule,
   evaluateSubjects,
-  isBreachOfPracticeOnly,
+  isBreachWithoutLegalViolation,
   listRulePeriods,
   type OfficeParameter,
   type RuleEvaluationInput,
@@ -15,7 +15,7 @@ import {
 import {type Calendar, type Day, isDay} from '#thai'
 import {type RecordToEvaluate, splitByOccurrence} from './occurrences.ts'
 import {nextEventDate, nextRecheckDate, snapshotFacts} from './recheck-date.ts'
-import {downgradeBreachBeforeRecords} from './records-begin.ts'
+import {downgradeBreachPredatingRecordKeeping} from './records-begin.ts'
 import {buildUndecidedEvaluations, type EvaluatedResult, toEvaluatedResult} from './result.ts'
 
 /** Everything needed to evaluate records on a date: the rules, holidays and office-defined values. */
@@ -142,14 +142,15 @@ function toResults(
     const unrecorded =
       beginsOn &&
       of.standing &&
-      downgradeBreachBeforeRecords(rule, periods.get(rule.id) ?? [], evaluation, of.standing, beginsOn)
+      downgradeBreachPredatingRecordKeeping(rule, periods.get(rule.id) ?? [], evaluation, of.standing, beginsOn)
     if (unrecorded) {
       const [next = null] = [again, unrecorded.endsOn].filter((day) => day !== null).sort()
       return [
         {...toEvaluatedResult(rule, of.record, unrecorded.evaluation, next, false, of.standing), subject: subject.name},
       ]
     }
-    const missed = isBreachOfPracticeOnly(rule, evaluation) || breachesOnlyOfficeValue(rule, evaluation, of.standing)
+    const missed =
+      isBreachWithoutLegalViolation(rule, evaluation) || breachesOnlyOfficeValue(rule, evaluation, of.standing)
     return [{...toEvaluatedResult(rule, of.record, evaluation, again, missed, of.standing), subject: subject.name}]
   })
 }
@@ -163,5 +164,5 @@ function breachesOnlyOfficeValue(
   if (outcome !== 'breached' || standing === null) return false
   if (rule.versions.some((version) => version.fingerprint === fingerprint)) return false
   const shipped = evaluateCompiledRule(rule, listRulePeriods(rule, []), standing)
-  return shipped.outcome !== 'breached' || isBreachOfPracticeOnly(rule, shipped)
+  return shipped.outcome !== 'breached' || isBreachWithoutLegalViolation(rule, shipped)
 }

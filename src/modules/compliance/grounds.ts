@@ -14,7 +14,7 @@ import {readJson} from '#lib'
 import type {Day} from '#thai'
 
 /** The reasons for a result: the numbers used, each comparison, and what was not recorded. */
-export type ResultGrounds = Pick<Evaluation, 'parameters' | 'reasons' | 'missing'>
+export type RuleResultReasons = Pick<Evaluation, 'parameters' | 'reasons' | 'missing'>
 
 type Comparison = [
   fact: string,
@@ -35,7 +35,7 @@ const checkDatePlaceholder = 'asOf'
  * Serialises a result's grounds, always to the same text for equal grounds. Confidential values have already been
  * removed.
  */
-export function serializeGrounds(rule: Rule, {parameters, reasons, missing}: Evaluation): string {
+export function serialiseRuleResultGrounds(rule: Rule, {parameters, reasons, missing}: Evaluation): string {
   const comparedWithDay = findComparisonsWithCheckDate(rule)
   const stored: Stored = {
     reasons: reasons.map(({fact, operator, expected, actual, holds}) => [
@@ -54,7 +54,7 @@ export function serializeGrounds(rule: Rule, {parameters, reasons, missing}: Eva
 /**
  * Parses stored grounds, and replaces the check date placeholder with `asOf`, the date on which the result was found.
  */
-export function parseGrounds(text: string, asOf: Day): ResultGrounds {
+export function parseGrounds(text: string, asOf: Day): RuleResultReasons {
   const {parameters = {}, reasons = [], missing = noMissingRuleData} = readJson<Stored>(text)
   const dated = (value: RecordedFactValue) => (value === checkDatePlaceholder ? asOf : value)
   return {

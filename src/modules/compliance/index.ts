@@ -11,33 +11,33 @@ import {compliancePaths} from './addresses.ts'
 import {listLegalDeadlineEntries} from './calendar.ts'
 import {calendarDutyTasks} from './calendar-duty/tasks.ts'
 import {complianceOverviewCards} from './cards.ts'
-import {ruleChangeImpactJobName, ruleChangeMatter} from './change/change.ts'
+import {ruleChangeApprovalKey, ruleChangeImpactJobName} from './change/change.ts'
 import {createRuleCacheInvalidator, refreshOfficeLawIfStale, watchOfficeLaw} from './change/office-law.ts'
-import {hasOfficeRole} from './compliance-roles.ts'
-import {exceptionMatter} from './follow-up/follow-up.ts'
-import {followUpMergeListener, followUpRecords} from './follow-up/index.ts'
+import {hasRoleBeyondSingleRecord} from './compliance-roles.ts'
+import {ruleExceptionApprovalKindName} from './follow-up/follow-up.ts'
+import {followUpMergeListener, resultFollowUpRecordKinds} from './follow-up/index.ts'
 import {forecastJob} from './forecast/forecast.ts'
 import {
   runForecastJob,
   runFullCheckJob,
-  runImpactJob,
   runIncrementalCheckJob,
   runPastDateCheckJob,
-  runSecretCheckJob,
+  runRuleChangeImpactJob,
+  runSecretRecordsComplianceJob,
 } from './jobs.ts'
-import {checkJob, pastDateCheckJobName, recheckListener, secretCheckJob} from './listener.ts'
-import {lawNumbers} from './number-in-force.ts'
+import {checkJob, pastDateCheckJobName, recheckListener, secretRecordCheckJobName} from './listener.ts'
+import {loadRuleParametersAndEvaluator} from './number-in-force.ts'
 import {resultsPanel} from './panel.ts'
 import {records} from './records.ts'
 import {assignedResultTasks, resultTasks} from './result.tasks.ts'
 import {resultsSheet} from './result-sheet.ts'
 import {canSeeAnyResults, listPermittedDuties} from './rule-subject.ts'
 import {statementMatter} from './statement/edition.ts'
-import {recordWarnings, visibleWarnings} from './warnings.ts'
+import {filterVisibleComplianceWarnings, recordWarnings} from './warnings.ts'
 
 export {
   type DutyPeriodData,
-  defineOneStepDutySubject,
+  defineSingleActionDutyFacts,
   dutyPeriodId,
 } from './calendar-duty/calendar-duty.ts'
 export {buildNumberedOccurrenceLabel, type IntervalOccurrence, listDutyIntervals} from './calendar-duty/intervals.ts'
@@ -45,10 +45,10 @@ export {oldestOverdueYear, type YearlyDutyRef} from './calendar-duty/overdue-yea
 export {calculateDutyReminderDays, loadRecordStartDates} from './calendar-duty/periods.ts'
 export {
   addDutyRoundToPath,
-  buildDutyRoundSelect,
-  type DutyRound,
-  dutyRoundField,
+  buildUnfulfilledDutyRoundDropdown,
+  type DutyOccurrenceWithDueDate,
   preselectDutyRoundFromQuery,
+  recurringDutyRoundField,
 } from './calendar-duty/round-field.ts'
 export {defineCalendarDuty} from './calendar-duty/rule-subject.ts'
 export {
@@ -75,7 +75,7 @@ export {
 } from './follow-up/index.ts'
 export {calculateBreachForecast} from './forecast/make-forecast.ts'
 export type {Deadlines} from './number-in-force.ts'
-export {createParameterSourceLookup, lawNumbers, loadRuleDeadlines} from './number-in-force.ts'
+export {createParameterSourceLookup, loadRuleDeadlines, loadRuleParametersAndEvaluator} from './number-in-force.ts'
 export {findRootUnitId} from './office-parameter.store.ts'
 export {loadRecordsBeginDates} from './records-begin.ts'
 
@@ -105,12 +105,12 @@ export const compliance: Module = {
       href: compliancePaths.overview,
       group: 'governance',
       order: 1,
-      shows: (ability, actor, {modules}) => hasOfficeRole(actor) && canSeeAnyResults(modules, ability),
+      shows: (ability, actor, {modules}) => hasRoleBeyondSingleRecord(actor) && canSeeAnyResults(modules, ability),
     },
   ],
   calendar: {deadline: defaultDeadlineLabel, entries: listLegalDeadlineEntries},
   tasks: [
-    defineTaskSource(({actor}) => hasOfficeRole(actor), resultTasks),
+    defineTaskSource(({actor}) => hasRoleBeyondSingleRecord(actor), resultTasks),
     defineTaskSource(allUsersAudience, assignedResultTasks),
     defineTaskSource(({ability}, {modules}) => listPermittedDuties(modules, ability).length > 0, calendarDutyTasks),
   ],
@@ -118,30 +118,31 @@ export const compliance: Module = {
   overview: complianceOverviewCards,
   jobs: {
     [checkJob]: runIncrementalCheckJob,
-    [secretCheckJob]: runSecretCheckJob,
+    [secretRecordCheckJobName]: runSecretRecordsComplianceJob,
     'compliance.check-all': runFullCheckJob,
     [pastDateCheckJobName]: runPastDateCheckJob,
     [forecastJob]: runForecastJob,
-    [ruleChangeImpactJobName]: runImpactJob,
+    [ruleChangeImpactJobName]: runRuleChangeImpactJob,
     [exportResultsJob]: createExportJob(resultsSheet),
   },
   approvalKinds: {
-    [ruleChangeMatter]: async () => (await import('./change/change.paper.ts')).ruleChangeApproval,
-    [exceptionMatter]: async () => (await import('./follow-up/exception.paper.ts')).exceptionApproval,
+    [ruleChangeApprovalKey]: async () => (await import('./change/change.paper.ts')).ruleChangeApproval,
+    [ruleExceptionApprovalKindName]: async () => (await import('./follow-up/exception.paper.ts')).exceptionApproval,
     [statementMatter]: async () => (await import('./statement/statement.paper.ts')).statementApproval,
   },
   issuedDocuments: async () => [(await import('./statement/statement.paper.ts')).statementDocument],
   paperActs: {
-    [exceptionMatter]: async () => (await import('./follow-up/exception.actions.ts')).ruleExceptionOnPaperHandler,
+    [ruleExceptionApprovalKindName]: async () =>
+      (await import('./follow-up/exception.actions.ts')).ruleExceptionOnPaperHandler,
   },
   listeners: (deps) => [recheckListener(deps.modules), createRuleCacheInvalidator(deps), followUpMergeListener],
   middleware: refreshOfficeLawIfStale,
-  records: {...records, ...followUpRecords},
+  records: {...records, ...resultFollowUpRecordKinds},
   search: {sources: async () => (await import('./search.ts')).sources},
-  lawNumbers,
+  lawNumbers: loadRuleParametersAndEvaluator,
   panels: resultsPanel,
   recordWarnings,
-  visibleWarnings,
+  visibleWarnings: filterVisibleComplianceWarnings,
   async start(deps) {
     // Run a check at start-up, because a new release may contain changed rules.
     await scheduleJob(deps.db, {kind: checkJob, slot: checkJob})

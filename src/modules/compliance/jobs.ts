@@ -4,7 +4,7 @@ import {compliancePaths} from './addresses.ts'
 import {calculateDraftImpact} from './change/impact.actions.ts'
 import {checkSecretRecords, runComplianceCheck} from './check.ts'
 import type {CheckOptions} from './check-steps.ts'
-import {makeForecast} from './forecast/make-forecast.ts'
+import {ensureBreachForecastStored} from './forecast/make-forecast.ts'
 
 const toCheckOptions = ({caller, signal, progress}: JobRun): CheckOptions => ({
   signal,
@@ -23,7 +23,7 @@ const createCheckJob =
     return run.signal.aborted ? null : {...report, location: compliancePaths.overview}
   }
 
-export const runSecretCheckJob: JobRunner = async (deps, {caller, signal}) => {
+export const runSecretRecordsComplianceJob: JobRunner = async (deps, {caller, signal}) => {
   await checkSecretRecords(deps, {signal, caller: {...caller, submission: null}})
   return signal.aborted ? null : {}
 }
@@ -42,11 +42,11 @@ export const runPastDateCheckJob: JobRunner = async (deps, run) => {
 
 export const runForecastJob: JobRunner = async (deps, run) => {
   const until = typeof run.payload.until === 'string' ? run.payload.until : null
-  await makeForecast(deps, until, toCheckOptions(run))
+  await ensureBreachForecastStored(deps, until, toCheckOptions(run))
   return run.signal.aborted ? null : {location: withQuery(compliancePaths.forecast, {until})}
 }
 
-export const runImpactJob: JobRunner = async (deps, run) => {
+export const runRuleChangeImpactJob: JobRunner = async (deps, run) => {
   const id = String(run.payload.id)
   await calculateDraftImpact(deps, id, toCheckOptions(run))
   return run.signal.aborted ? null : {location: compliancePaths.change(id)}

@@ -3,8 +3,10 @@ import {computeJsonFingerprint, listRulePeriods, type OfficeParameter, type Rule
 import {addDays, type Calendar, type Day} from '#thai'
 
 /** Returns each rule's periods of validity with the office-defined values applied, keyed by rule ID. */
-export const periodsByRule = (rules: readonly Rule[], numbers: readonly OfficeParameter[]): Map<string, RulePeriod[]> =>
-  new Map(rules.map((rule) => [rule.id, listRulePeriods(rule, numbers)]))
+export const buildValidityPeriodsByRule = (
+  rules: readonly Rule[],
+  numbers: readonly OfficeParameter[],
+): Map<string, RulePeriod[]> => new Map(rules.map((rule) => [rule.id, listRulePeriods(rule, numbers)]))
 
 /**
  * The version of the stored result format. Increase it when results gain a field, so that the first check after an

@@ -9,7 +9,7 @@ import {listRuleSubjects, secretRuleSubjectNames} from './rule-subject.ts'
 export const checkJob = 'compliance.check'
 
 /** The name of the job that rechecks only changed secret records, and leaves no trace in the audit trail. */
-export const secretCheckJob = 'compliance.check-secret'
+export const secretRecordCheckJobName = 'compliance.check-secret'
 
 /** The name of the job that checks the rules as of a past date, using what is recorded now. */
 export const pastDateCheckJobName = 'compliance.check-day'
@@ -55,7 +55,8 @@ export function recheckListener(modules: readonly Module[]): Listener {
       const isLawChanged = changes.some(changesLaw)
       if (marks.length === 0 && !isLawChanged) return
       await markForRecheck(tx, marks)
-      const kind = isLawChanged || marks.some(({subject}) => !secret.includes(subject)) ? checkJob : secretCheckJob
+      const kind =
+        isLawChanged || marks.some(({subject}) => !secret.includes(subject)) ? checkJob : secretRecordCheckJobName
       await scheduleJob(tx.db, {kind, slot: kind})
     },
   }

@@ -17,7 +17,7 @@ import {addDays, buildHolidayCalendar, type Day} from '#thai'
 import {compliancePaths} from './addresses.ts'
 import {currentRuleCatalogue, type LawDeps} from './catalogue.ts'
 import {loadOfficeParameters} from './office-parameter.store.ts'
-import {findRuleSetting, isSettingFixedOn} from './office-parameter.ts'
+import {findRuleSetting, isSettingLockedOnDate} from './office-parameter.ts'
 
 type ParameterRef = {rule: string; name: string}
 
@@ -41,7 +41,7 @@ export async function createParameterSourceLookup(deps: LawDeps) {
   return ({rule: id, name}: ParameterRef) => {
     const rule = requireCatalogueRule(currentRuleCatalogue(deps), id)
     const setting = findRuleSetting(rule, name)
-    const isSetting = setting !== null && !isSettingFixedOn(setting, deps.officeLaw.today)
+    const isSetting = setting !== null && !isSettingLockedOnDate(setting, deps.officeLaw.today)
     const isOwn = listUnconfirmedRuleParameters(rule, rule.versions.at(-1)!).includes(name)
     return {
       certainty: isOwn ? 'practice' : rule.citation.certainty,
@@ -128,7 +128,7 @@ const withoutGaps = (periods: readonly RulePeriod[]): RulePeriod[] =>
  * directly.
  * @throws Error when there is no such rule
  */
-export async function lawNumbers(
+export async function loadRuleParametersAndEvaluator(
   deps: Pick<Deps, 'modules' | 'clock' | 'officeLaw'> & {db: Reader},
   id: string,
 ): Promise<RuleParametersAndEvaluator> {

@@ -5,7 +5,12 @@ import {validateSettingPeriod} from '#services/settings'
 import {field, type Input} from '#web'
 import {optionalWholeNumber, wholeNumber} from '#web/fields'
 import {findRootUnitId, insertOfficeParameter, listParameterHistory} from './office-parameter.store.ts'
-import {isSettingFixedOn, type RuleSetting, resolveParameterPeriods, settingValueOn} from './office-parameter.ts'
+import {
+  getRuleSettingOnDate,
+  isSettingLockedOnDate,
+  type RuleSetting,
+  resolveParameterPeriods,
+} from './office-parameter.ts'
 
 const maxParameterValue = 100_000
 const texts = (name: string) => ({
@@ -35,7 +40,7 @@ type ParameterChange = Input<typeof parameterFields>
  * Whether a rule parameter is a yes/no switch (1 or 0) instead of a quantity. The name of such a parameter ends in
  * `Counts`.
  */
-export const isSwitchParameter = (name: string): boolean => name.endsWith('Counts')
+export const isYesNoRuleParameter = (name: string): boolean => name.endsWith('Counts')
 
 export const switchValueField = field.custom({kind: 'number'}, optionalWholeNumber(0, 1))
 
@@ -44,7 +49,7 @@ export const switchValueField = field.custom({kind: 'number'}, optionalWholeNumb
  * for the days on which it applied.
  */
 export function listUnusualValueWarnings(name: string, value: number, shipped: number) {
-  const isFar = shipped !== 0 && !isSwitchParameter(name) && (value > shipped * 2 || value < shipped / 2)
+  const isFar = shipped !== 0 && !isYesNoRuleParameter(name) && (value > shipped * 2 || value < shipped / 2)
   return isFar ? [{key: 'compliance.parameterPage.far', values: {value, shipped}}] : []
 }
 
@@ -66,7 +71,7 @@ export async function setOfficeParameter(
   const from = change.from ?? tx.today
   const wrong = validateSettingPeriod(from, change.to, tx.today)
   if (wrong) throw invalidField(wrong.field, wrong.key)
-  if (own !== null && isSettingFixedOn(setting, from)) throw conflict('compliance.parameterPage.fixed')
+  if (own !== null && isSettingLockedOnDate(setting, from)) throw conflict('compliance.parameterPage.fixed')
   const rows = (await listParameterHistory(tx.db, rule.id)).filter((row) => row.name === name)
   const latest = rows.at(-1)
   if ((latest?.version ?? 0) !== change.version) throw changedMeanwhile(latest)
@@ -88,7 +93,7 @@ export async function setOfficeParameter(
   } catch (error) {
     throw isDuplicateKeyError(error) ? changedMeanwhile(latest) : error
   }
-  const old = settingValueOn(resolveParameterPeriods(rows), setting, from)
+  const old = getRuleSettingOnDate(resolveParameterPeriods(rows), setting, from)
   const days: Alert = change.to
     ? {key: 'compliance.alert.fromTo', values: {from, to: change.to}}
     : {key: 'compliance.alert.from', values: {from}}

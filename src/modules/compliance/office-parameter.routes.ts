@@ -2,13 +2,13 @@ import {can, type Deps} from '#core'
 import {formatFactValue} from '#core/rules'
 import {listUnconfirmedRuleParameters} from '#core/rules/engine'
 import {notFound} from '#lib'
-import {refusedCallout} from '#services/settings'
+import {buildRejectedChangeCallout} from '#services/settings'
 import {type Day, formatDay} from '#thai'
 import {type Ctx, formGroup, pageHead, type Routes, type ShownForm, translatorFor} from '#web'
 import {compliancePaths} from './addresses.ts'
 import {currentRuleCatalogue} from './catalogue.ts'
 import {
-  isSwitchParameter,
+  isYesNoRuleParameter,
   listUnusualValueWarnings,
   parameterFields,
   setOfficeParameter,
@@ -16,12 +16,12 @@ import {
 } from './office-parameter.actions.ts'
 import {findRootUnitId, listParameterHistory} from './office-parameter.store.ts'
 import {
-  findOfficeValueOn,
+  findOfficeParameterOnDate,
   findRuleSetting,
-  isSettingFixedOn,
+  getRuleSettingOnDate,
+  isSettingLockedOnDate,
   type RuleSetting,
   resolveParameterPeriods,
-  settingValueOn,
 } from './office-parameter.ts'
 import {buildCitationView} from './result.page.ts'
 import {buildResultViewContext, type ResultViewContext} from './result-view.ts'
@@ -34,15 +34,17 @@ export function parameterRoutes(router: Routes, deps: Deps): void {
     path: '/compliance/rules/:authority/:rule/parameters/:name',
     load: (ctx: Ctx) => loadParameter(ctx, deps),
     fields: parameterFields,
-    adapt: ({setting}) => (isSwitchParameter(setting.name) ? {value: switchValueField} : {}),
+    adapt: ({setting}) => (isYesNoRuleParameter(setting.name) ? {value: switchValueField} : {}),
     widgets({setting, rows}, _, ctx) {
-      const isOwn = findOfficeValueOn(resolveParameterPeriods(rows), setting, deps.clock.today()) !== undefined
+      const isOwn = findOfficeParameterOnDate(resolveParameterPeriods(rows), setting, deps.clock.today()) !== undefined
       return {
         value: {label: `compliance.parameter.${setting.name}`},
         ...(!isOwn && !ctx.state.body.shipped && {shipped: null}),
       }
     },
-    values: ({setting, rows}) => ({value: settingValueOn(resolveParameterPeriods(rows), setting, deps.clock.today())}),
+    values: ({setting, rows}) => ({
+      value: getRuleSettingOnDate(resolveParameterPeriods(rows), setting, deps.clock.today()),
+    }),
     version: ({rows}) => rows.at(-1)?.version ?? 0,
     questions: ({setting: {name, shipped}}, {value, shipped: restores}) =>
       restores || value === null ? [] : listUnusualValueWarnings(name, value, shipped),
@@ -93,10 +95,10 @@ function parameterPage(reading: ResultViewContext, {setting, rows, today, maySet
   const {lang, t} = reading
   const {rule, name, shipped} = setting
   const numbers = resolveParameterPeriods(rows)
-  const now = settingValueOn(numbers, setting, today)
+  const now = getRuleSettingOnDate(numbers, setting, today)
   const label = parameterLabel(name, t)
   const href = compliancePaths.parameter(rule.id, name)
-  const own = findOfficeValueOn(numbers, setting, today)
+  const own = findOfficeParameterOnDate(numbers, setting, today)
   return {
     ...pageHead(
       label,
@@ -109,7 +111,7 @@ function parameterPage(reading: ResultViewContext, {setting, rows, today, maySet
     value: formatFactValue(now, lang),
     shipped: formatFactValue(shipped, lang),
     own: own !== undefined,
-    fixed: isSettingFixedOn(setting, today),
+    fixed: isSettingLockedOnDate(setting, today),
     since: own?.from ?? null,
     until: own?.to ?? null,
     who: own?.who ?? null,
@@ -121,7 +123,7 @@ function parameterPage(reading: ResultViewContext, {setting, rows, today, maySet
     wasSent: shown.state.values !== null,
     can: {set: maySet},
     form: maySet ? shown.form : null,
-    refused: shown.form.summary ? null : refusedCallout(shown.state, t),
+    refused: shown.form.summary ? null : buildRejectedChangeCallout(shown.state, t),
     items: rows.toReversed().map((row) => ({
       value: row.value === null ? t('compliance.parameterPage.shippedAgain') : formatFactValue(Number(row.value), lang),
       stretch: formatValidityPeriod(row, reading),

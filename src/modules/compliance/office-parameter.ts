@@ -21,7 +21,7 @@ export function findRuleSetting(rule: Rule, name: string, day: Day = endOfTime):
  * Whether an approved rule change prescribes this parameter's value on `day`, so that the office can no longer adjust
  * it as a setting.
  */
-export function isSettingFixedOn({rule, name}: RuleSetting, day: Day): boolean {
+export function isSettingLockedOnDate({rule, name}: RuleSetting, day: Day): boolean {
   const fixedFrom = rule.versions.findLast(({from}) => from <= day)?.fixedFrom?.[name]
   return fixedFrom !== undefined && fixedFrom <= day
 }
@@ -48,17 +48,17 @@ function splitIntoPeriods(rows: readonly OfficeParameterTable[]): OfficeParamete
 }
 
 /** Returns the office-defined value that applies on a date, if there is one. */
-export const findOfficeValueOn = (
+export const findOfficeParameterOnDate = (
   numbers: readonly OfficeParameter[],
   setting: RuleSetting,
   day: Day,
 ): OfficeParameter | undefined =>
-  isSettingFixedOn(setting, day)
+  isSettingLockedOnDate(setting, day)
     ? undefined
     : numbers.find((each) => each.rule === setting.rule.id && each.name === setting.name && isWithin(each, day))
 
 /** Returns a parameter's value on a date: the office-defined value, or else the shipped default. */
-export const settingValueOn = (numbers: readonly OfficeParameter[], setting: RuleSetting, day: Day): number =>
-  findOfficeValueOn(numbers, setting, day)?.value ?? setting.shipped
+export const getRuleSettingOnDate = (numbers: readonly OfficeParameter[], setting: RuleSetting, day: Day): number =>
+  findOfficeParameterOnDate(numbers, setting, day)?.value ?? setting.shipped
 
 const isWithin = ({from, to}: OfficeParameter, day: Day): boolean => from <= day && (to === null || day <= to)

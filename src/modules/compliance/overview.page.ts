@@ -18,7 +18,7 @@ import {outcomeHeadings, sumCountsByOutcome} from './rule.page.ts'
 export const overviewDaysAhead = 30
 
 /** The number of lines in each short list. */
-export const shortListLength = 5
+export const maxOverviewListRows = 5
 
 type OverviewPageData = {
   state: CheckState
@@ -72,7 +72,7 @@ export function overviewPage(
             t(open.filter.length > 0 ? 'compliance.overview.onlyFinished' : 'compliance.overview.calmWhy'),
           ),
     units: buildUnitRows(reading, open, units),
-    breaches: groupBreachesByRecord(breaches.map((row) => buildResultItem(reading, row))).slice(0, shortListLength),
+    breaches: groupBreachesByRecord(breaches.map((row) => buildResultItem(reading, row))).slice(0, maxOverviewListRows),
     breachesHref: withQuery(compliancePaths.results, outcomeFilterParams('breached')),
     coming: coming
       .map((row) => buildResultItem(reading, row))
@@ -80,7 +80,7 @@ export function overviewPage(
         const day = row.outcome === 'due' ? row.dueOn : row.nextOn
         return day === null ? [] : [{...row, on: day}]
       })
-      .slice(0, shortListLength),
+      .slice(0, maxOverviewListRows),
     comingTitle: t('compliance.overview.coming', {count: overviewDaysAhead}),
     forecast: compliancePaths.forecast,
     menu: [

@@ -1,6 +1,6 @@
 import type {Ability, Deps} from '#core'
 import {createObjectCache} from '#lib'
-import {listPagePeriodIds} from './calendar-duty/periods.ts'
+import {listDisplayedDutyPeriodIds} from './calendar-duty/periods.ts'
 import {currentRuleCatalogue} from './catalogue.ts'
 import type {RecordSelection, VisibleSubjects} from './result-list.store.ts'
 import {listRuleSubjects} from './rule-subject.ts'
@@ -29,7 +29,7 @@ export async function findCheckedRecordsForPage(deps: Deps, ability: Ability, of
   })
   const queries: RecordSelection[] = [...(own.length > 0 ? [{known: known(own), ids: of.id}] : []), ...within]
   for (const {subject, record, duty} of ruleSubjects)
-    for (const ids of duty && record === of.subject ? await listPagePeriodIds(deps, duty, of.id) : [])
+    for (const ids of duty && record === of.subject ? await listDisplayedDutyPeriodIds(deps, duty, of.id) : [])
       queries.push({known: known([subject.name]), ids})
   return {own, queries}
 }

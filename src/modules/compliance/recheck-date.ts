@@ -8,15 +8,15 @@ import {
   listRuleDateCalculations,
   listVersionConditions,
   type Operand,
+  type RuleFunctionArgument,
   type RuleVersion,
   type Subject,
-  type TermArgument,
 } from '#core/rules'
 import {getCompiledConditions, parseSubjectFacts, type RuleEvaluationInput, type RulePeriod} from '#core/rules/engine'
 import {addDays, bangkokDay, type Calendar, type Day, isDay} from '#thai'
 
 /** The sentinel recheck date of a result that must be recalculated every day. */
-export const recheckDaily: Day = '0001-01-01'
+export const dailyRecheckSentinelDate: Day = '0001-01-01'
 
 /**
  * How a rule version depends on the calendar. `days` holds the dates with which the check date is compared. `always` is
@@ -55,7 +55,7 @@ export function nextEventDate(subject: Subject, {given: input, asOf}: FactsSnaps
 
 /**
  * Returns the first date on which the result could change with the passing of time alone, given the same facts,
- * parameters and holidays. Returns null if it never can, and `recheckDaily` if the date cannot be determined.
+ * parameters and holidays. Returns null if it never can, and `dailyRecheckSentinelDate` if the date cannot be determined.
  */
 export function nextRecheckDate(
   periods: readonly RulePeriod[],
@@ -65,7 +65,7 @@ export function nextRecheckDate(
   let first = event
   for (const {version, parameters, from, to} of periods) {
     const {days, always} = cachedDateDependencies(version)
-    if (always) return recheckDaily
+    if (always) return dailyRecheckSentinelDate
     first = earliestFutureDate(first, from, snapshot.asOf)
     if (to !== null) first = earliestFutureDate(first, addDays(to, 1), snapshot.asOf)
     for (const operand of days) {
@@ -118,7 +118,7 @@ const dependsOnCheckDate = (operand: Operand): boolean =>
   isFactReference(operand) &&
   (operand.fact === asOfName || Object.values(operand.params ?? {}).some(argumentDependsOnCheckDate))
 
-function argumentDependsOnCheckDate(argument: TermArgument): boolean {
+function argumentDependsOnCheckDate(argument: RuleFunctionArgument): boolean {
   if (typeof argument === 'string') return argument === asOfName
   return Array.isArray(argument) ? argument.includes(asOfName) : dependsOnCheckDate(argument as FactReference)
 }

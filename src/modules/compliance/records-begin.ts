@@ -50,7 +50,7 @@ export async function loadRecordsBeginDates(
  * in Mukda. Returns null if it is a real breach. `endsOn` is the date from which the duty will be overdue even if it
  * was performed just before the records began.
  */
-export function downgradeBreachBeforeRecords(
+export function downgradeBreachPredatingRecordKeeping(
   rule: Rule,
   periods: readonly RulePeriod[],
   evaluation: SubjectEvaluation,
@@ -67,7 +67,7 @@ export function downgradeBreachBeforeRecords(
     const {outcome, nextOn} = evaluateCompiledRule(rule, periods, assumeDoneBeforeRecords(version, standing, beginsOn))
     return outcome === 'met' ? {evaluation: undecided, endsOn: nextOn && addDays(nextOn, 1)} : null
   }
-  if (failed.some((reason) => comparesRecordedDates(rule, reason))) return null
+  if (failed.some((reason) => isComparisonOfRecordedDates(rule, reason))) return null
   const day = evaluation.dueOn ?? (version.onDay && standing.facts[version.onDay])
   const isBefore = typeof day === 'string' ? day < beginsOn : lacksEarlierStep(rule, evaluation.reasons, beginsOn)
   return isBefore ? {evaluation: undecided, endsOn: null} : null
@@ -95,7 +95,10 @@ function assumeDoneBeforeRecords(
  * Whether a rule's comparison is between two dates that were both recorded, such as a deadline and a completion date.
  * If it fails, the duty was provably late, even if that was before the office began keeping records in Mukda.
  */
-export const comparesRecordedDates = (rule: Rule, {fact, operator, expected, actual}: EvaluationReason): boolean =>
+export const isComparisonOfRecordedDates = (
+  rule: Rule,
+  {fact, operator, expected, actual}: EvaluationReason,
+): boolean =>
   fact !== 'asOf' &&
   !findComparisonsWithCheckDate(rule).has(`${fact} ${operator}`) &&
   [expected, actual].every((value) => typeof value === 'string' && isDay(value))

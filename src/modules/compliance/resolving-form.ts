@@ -7,7 +7,7 @@ import {loadBuiltInRuleCatalogue} from './catalogue.ts'
 import {findRuleSectionOfComparison} from './result.page.ts'
 import {actionableOutcomes, isPastBreach, resultNeedsAction, resultRecordUnitId} from './result.ts'
 import type {ResultRow} from './result-list.store.ts'
-import {canSeeRuleValues, type ResultViewContext, restoreEvaluation, resultRecordHref} from './result-view.ts'
+import {canSeeRuleValues, type ResultViewContext, rebuildEvaluationFromResult, resultRecordHref} from './result-view.ts'
 
 /**
  * How a result can be resolved. `mend` is the link to the form, for a user who may submit it. Otherwise `ask` says who
@@ -26,7 +26,7 @@ export async function findResultRemedy(
   const subject = judged.get(row.subject)
   const rule = catalogue.rules.get(ruleId)
   if (!subject || !rule || !actionableOutcomes.includes(row.outcome)) return {mend: null, ask: null}
-  const evaluation = canSeeRuleValues(reading, rule, row) ? restoreEvaluation(row) : null
+  const evaluation = canSeeRuleValues(reading, rule, row) ? rebuildEvaluationFromResult(row) : null
   const [year] = evaluation?.missing.facts.length === 0 ? evaluation.missing.holidayYears : []
   if (year) return holidayRemedy(reading, year + buddhistOffset)
   const record = {id: subjectId, unitId: resultRecordUnitId(row)}

@@ -2,7 +2,7 @@ import {type Ability, cached, forceIndexHint, type Reader, rawQuery, SqlConditio
 import type {Outcome} from '#core/rules'
 import type {LawDeps} from './catalogue.ts'
 import {countOfficialResults, officialRuleSubjectName} from './official-counts.store.ts'
-import {finishedBreachSql, outcomesByUrgency, type ResultCount, urgenciesOfOutcome} from './result.ts'
+import {breachNeedsNoActionSql, listUrgencyRanksForOutcome, outcomesByUrgency, type ResultCount} from './result.ts'
 import type {ResultListQuery} from './result-list.store.ts'
 import {
   buildVisibleCurrentResultsCondition,
@@ -30,13 +30,13 @@ const countsByRule = cached(async (db, urgencies: number[], without: string) => 
  * outcome can appear in more than one row.
  */
 export async function countVisibleResults(db: Reader, deps: LawDeps, ability: Ability, among?: readonly Outcome[]) {
-  const urgencies = among?.flatMap(urgenciesOfOutcome)
+  const urgencies = among?.flatMap(listUrgencyRanksForOutcome)
   const few = urgencies ? null : await buildVisibleCurrentResultsCondition(db, deps, ability)
   if (few instanceof ResultIdsCondition) return resultCounts(db, few)
   const ofOfficials = await countOfficialResults(db, deps, ability, urgencies)
   const byRule = await countsByRule(
     db,
-    urgencies ?? outcomesByUrgency.flatMap(urgenciesOfOutcome),
+    urgencies ?? outcomesByUrgency.flatMap(listUrgencyRanksForOutcome),
     ofOfficials ? officialRuleSubjectName : '',
   )
   const counts = await resultCounts(db, buildVisibleResultsCondition(db, deps, ability, undefined, byRule), urgencies)
@@ -48,7 +48,13 @@ export async function countVisibleResults(db: Reader, deps: LawDeps, ability: Ab
  * currently have a breach.
  */
 export const visibleBreachCondition = async (db: Reader, deps: LawDeps, ability: Ability): Promise<SqlCondition> =>
-  buildVisibleResultsCondition(db, deps, ability, undefined, await countsByRule(db, urgenciesOfOutcome('breached'), ''))
+  buildVisibleResultsCondition(
+    db,
+    deps,
+    ability,
+    undefined,
+    await countsByRule(db, listUrgencyRanksForOutcome('breached'), ''),
+  )
 
 export const resultCounts = cached(
   async (db, visible: SqlCondition, urgencies?: number[]): Promise<readonly ResultCount[]> => {
@@ -63,7 +69,7 @@ export const resultCounts = cached(
 )
 
 const finishedByRule = cached(async (db) => {
-  const query = `select rule_id as ruleId, count(*) as count from rule_result where ${finishedBreachSql} group by rule_id`
+  const query = `select rule_id as ruleId, count(*) as count from rule_result where ${breachNeedsNoActionSql} group by rule_id`
   const rows = await rawQuery<{ruleId: string; count: number}>(db, query, [])
   return new Map(rows.map(({ruleId, count}) => [ruleId, Number(count)]))
 })
@@ -84,8 +90,8 @@ export async function countResultsNeedingAction(
   const {text, values} = buildVisibleResultsCondition(db, deps, ability, undefined, byRule)
   const finished = await resultCounts(
     db,
-    new SqlCondition(`${finishedBreachSql} and ${text}`, values),
-    urgenciesOfOutcome('breached'),
+    new SqlCondition(`${breachNeedsNoActionSql} and ${text}`, values),
+    listUrgencyRanksForOutcome('breached'),
   )
   return {
     counts: [...all, ...finished.map((each) => ({...each, count: -each.count}))],

@@ -3,7 +3,7 @@ import type {Reader} from '#core'
 import {findStatedDeadline, ruleOutcomes, ruleSeverities} from '#core/rules'
 import {type ColumnValue, hiddenValue, type ListSource} from '#services/lists'
 import {listResults, type ResultListQuery, type ResultRow} from './result-list.store.ts'
-import {canSeeRuleValues, type ResultViewContext, restoreEvaluation, toOutcomeView} from './result-view.ts'
+import {canSeeRuleValues, type ResultViewContext, rebuildEvaluationFromResult, toOutcomeView} from './result-view.ts'
 
 const outcomeNames: readonly string[] = [...ruleOutcomes, 'missed']
 
@@ -20,7 +20,9 @@ export function buildResultListSource(
   const {catalogue, lang, t} = reading
   function deadlineOf(row: ResultRow): ColumnValue {
     const rule = catalogue.rules.get(row.ruleId)
-    return rule && canSeeRuleValues(reading, rule, row) ? findStatedDeadline(rule, restoreEvaluation(row)) : hiddenValue
+    return rule && canSeeRuleValues(reading, rule, row)
+      ? findStatedDeadline(rule, rebuildEvaluationFromResult(row))
+      : hiddenValue
   }
   return {
     columns: [

@@ -14,7 +14,7 @@ import {
 } from '#core'
 import type {Outcome} from '#core/rules'
 import {addDays, type Day} from '#thai'
-import {actionableOutcomes, finishedBreachSql, urgenciesOfOutcome} from './result.ts'
+import {actionableOutcomes, breachNeedsNoActionSql, listUrgencyRanksForOutcome} from './result.ts'
 import type {RuleResultTable} from './tables.ts'
 import {ResultIdsCondition} from './visible-results.store.ts'
 
@@ -124,7 +124,7 @@ const buildFilterConditions = (
 ): Expression<SqlBool>[] => [
   ...(by === 'outcome' || !outcome
     ? equal('ruleResult.outcome', outcome)
-    : [sql<SqlBool>`rule_result.urgency in (${sql.join(urgenciesOfOutcome(outcome))})`]),
+    : [sql<SqlBool>`rule_result.urgency in (${sql.join(listUrgencyRanksForOutcome(outcome))})`]),
   ...(missed ? [missed === 'yes' ? sql<SqlBool>`rule_result.missed = 1` : excludeGoodPracticeCondition] : []),
   ...(progress ? [byProgress[progress]] : []),
   ...(rules ? [amongRules(rules)] : []),
@@ -134,7 +134,7 @@ const buildFilterConditions = (
 ]
 
 const byProgress = {
-  open: sql<SqlBool>`rule_result.outcome in (${sql.join(actionableOutcomes)}) and not ${sql.raw(finishedBreachSql)}`,
+  open: sql<SqlBool>`rule_result.outcome in (${sql.join(actionableOutcomes)}) and not ${sql.raw(breachNeedsNoActionSql)}`,
   late: sql<SqlBool>`rule_result.urgency = 0 and rule_result.late = 1`,
 }
 

@@ -2,7 +2,7 @@ import {type Ability, type RecordKind, recordKinds, type Translate, translator} 
 import {
   findStatedDeadline,
   formatResultSentence,
-  isUnconfirmedCertainty,
+  isLegalBasisUnconfirmed,
   listRuleComparisons,
   type Rule,
   type RuleSubject,
@@ -64,7 +64,7 @@ export const resultHeading = (
 export const formatUnconfirmedRuleWarning = (
   {citation: {certainty}}: Pick<Rule, 'citation'>,
   t: Translate,
-): string | null => (isUnconfirmedCertainty(certainty) ? t(`rules.certainty.${certainty}`) : null)
+): string | null => (isLegalBasisUnconfirmed(certainty) ? t(`rules.certainty.${certainty}`) : null)
 
 /**
  * Whether the user may see every value that the rule tests. If not, they see the outcome and the rule, but no
@@ -101,7 +101,7 @@ export function resultRecordHref(
  * that the sentence needs, and a "check pending" message is returned instead.
  */
 function describeResult(rule: Rule, row: ResultRow, {lang, t}: ResultViewContext): string {
-  const evaluation = restoreEvaluation(row)
+  const evaluation = rebuildEvaluationFromResult(row)
   const version = rule.versions.find(({from}) => from === evaluation.version)
   const leaves = version ? [version.applies ?? [], version.requires].flat().flatMap(listRuleComparisons) : []
   const isOutdated = evaluation.reasons.some(({fact}, index) => (leaves[index]?.fact ?? fact) !== fact)
@@ -134,7 +134,7 @@ export function buildResultItem(reading: ResultViewContext, row: ResultRow) {
     sentence: sees ? describeResult(rule, row, reading) : null,
     doubt: formatUnconfirmedRuleWarning(rule, t) ?? (row.missed ? t('compliance.missed.why') : null),
     since: row.since,
-    dueOn: sees ? findStatedDeadline(rule, restoreEvaluation(row)) : null,
+    dueOn: sees ? findStatedDeadline(rule, rebuildEvaluationFromResult(row)) : null,
     nextOn: sees ? row.nextOn : null,
   }
 }
@@ -158,7 +158,7 @@ export function groupBreachesByRecord<Item extends ReturnType<typeof buildResult
 }
 
 /** Rebuilds the evaluation from which a stored result was made. */
-export function restoreEvaluation(
+export function rebuildEvaluationFromResult(
   row: Pick<ResultRow, 'ruleId' | 'versionFrom' | 'fingerprint' | 'outcome' | 'dueOn' | 'nextOn' | 'grounds' | 'asOf'>,
 ) {
   const {ruleId, versionFrom, fingerprint, outcome, dueOn, nextOn, grounds, asOf} = row

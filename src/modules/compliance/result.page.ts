@@ -4,7 +4,7 @@ import {
   type Fact,
   findFactDeclaration,
   formatFactValue,
-  isUnconfirmedCertainty,
+  isLegalBasisUnconfirmed,
   listRuleComparisons,
   type Rule,
   type RuleVersion,
@@ -18,10 +18,10 @@ import {
   buildResultItem,
   canSeeRuleValues,
   type ResultViewContext,
-  restoreEvaluation,
+  rebuildEvaluationFromResult,
   toOutcomeView,
 } from './result-view.ts'
-import type {RuleResultPastTable} from './tables.ts'
+import type {RuleResultHistoryTable} from './tables.ts'
 import {describeExpectedValue, describeReference, parameterLabel} from './text.ts'
 
 /**
@@ -32,12 +32,12 @@ export function resultPage(
   deps: LawDeps,
   reading: ResultViewContext,
   row: ResultRow,
-  past: readonly RuleResultPastTable[],
+  past: readonly RuleResultHistoryTable[],
 ) {
   const {catalogue, lang, t} = reading
   const rule = catalogue.rules.get(row.ruleId) as Rule
   const item = buildResultItem(reading, row)
-  const evaluation = canSeeRuleValues(reading, rule, row) ? restoreEvaluation(row) : null
+  const evaluation = canSeeRuleValues(reading, rule, row) ? rebuildEvaluationFromResult(row) : null
   return {
     ...item,
     title: item.heading,
@@ -62,7 +62,9 @@ export function resultPage(
       since: each.since,
       endedOn: each.endedOn,
       citedThen: formerCitation(deps, rule, each.since),
-      law: evaluation ? describeAppliedVersion(rule, restoreEvaluation({...each, asOf: each.endedOn}), reading) : null,
+      law: evaluation
+        ? describeAppliedVersion(rule, rebuildEvaluationFromResult({...each, asOf: each.endedOn}), reading)
+        : null,
     })),
   }
 }
@@ -139,7 +141,7 @@ export const buildCitationView = ({citation}: Rule, {t}: Pick<ResultViewContext,
   clause: citation.clause,
   certainty: citation.certainty,
   certaintyWords: t(`rules.certainty.${citation.certainty}`),
-  unsure: isUnconfirmedCertainty(citation.certainty),
+  unsure: isLegalBasisUnconfirmed(citation.certainty),
   reviewBy: citation.reviewBy,
 })
 

@@ -11,7 +11,7 @@ import {currentRuleCatalogue} from './catalogue.ts'
 import {loadCheckState} from './check.store.ts'
 import {buildResultFollowUpView} from './follow-up/follow-up.page.ts'
 import {exceptedBreachCondition, loadFollowUpStatusLookup, resolveResultId} from './follow-up/follow-up.store.ts'
-import {overviewDaysAhead, overviewPage, shortListLength} from './overview.page.ts'
+import {maxOverviewListRows, overviewDaysAhead, overviewPage} from './overview.page.ts'
 import {findResultRemedy} from './resolving-form.ts'
 import {resultPage} from './result.page.ts'
 import {countResultsNeedingAction, countVisibleResults, sumResultCounts} from './result-counts.store.ts'
@@ -108,9 +108,9 @@ const shortLists = cached(async (db, visible: SqlCondition, until: Day) => ({
     db,
     visible,
     {outcome: 'breached', missed: 'no', progress: 'open'},
-    {from: null, limit: shortListLength * 3},
+    {from: null, limit: maxOverviewListRows * 3},
   ),
-  coming: await listUpcomingResults(db, visible, until, shortListLength * 3),
+  coming: await listUpcomingResults(db, visible, until, maxOverviewListRows * 3),
 }))
 
 async function showOverview(ctx: Ctx, deps: Deps): Promise<void> {

@@ -15,16 +15,16 @@ import type {Outcome} from '#core/rules'
 import {newId, pluckIds} from '#lib'
 import type {Day} from '#thai'
 import {type EvaluatedResult, isSameResult, type ResultDifference} from './result.ts'
-import type {RuleResultPastTable, RuleResultTable} from './tables.ts'
+import type {RuleResultHistoryTable, RuleResultTable} from './tables.ts'
 
 /**
  * A set of one subject's records: either explicit IDs, or the ID range after `after` up to and including `through`.
  * Null leaves that end open.
  */
-export type RecordRange = {ids: readonly string[]} | {after: string | null; through: string | null}
+export type RecordIdsOrRange = {ids: readonly string[]} | {after: string | null; through: string | null}
 
 /** The stored results of these records by these rules. */
-export const listStoredResults = (db: Reader, subject: string, stretch: RecordRange, rules: readonly string[]) =>
+export const listStoredResults = (db: Reader, subject: string, stretch: RecordIdsOrRange, rules: readonly string[]) =>
   db
     .selectFrom('ruleResult')
     .select(['id', 'subjectId', 'ruleId', 'occurrence', 'dueOn', 'digest'])
@@ -34,7 +34,7 @@ export const listStoredResults = (db: Reader, subject: string, stretch: RecordRa
     .execute()
 
 /** Builds the SQL conditions that limit rows to a range of records. */
-export function recordRangeConditions(stretch: RecordRange): Expression<SqlBool>[] {
+export function recordRangeConditions(stretch: RecordIdsOrRange): Expression<SqlBool>[] {
   const subjectId = sql.ref('subjectId')
   if ('ids' in stretch) return [sql`${subjectId} in (${sql.join([...stretch.ids])})`]
   const {after, through} = stretch
@@ -48,13 +48,13 @@ export function recordRangeConditions(stretch: RecordRange): Expression<SqlBool>
  * Writes the results of a compliance check, and moves each result that they replace into the history. Returns how many
  * results were added, removed or altered.
  */
-export async function writeResultDifference(
+export async function saveChangedRuleResults(
   db: Writer,
   {added, differing, gone}: ResultDifference,
   at: CheckTime,
 ): Promise<number> {
   const before = await resultsById(db, [...differing.keys(), ...gone])
-  const past: RuleResultPastTable[] = []
+  const past: RuleResultHistoryTable[] = []
   const replaced: RuleResultTable[] = []
   for (const row of before) {
     const found = differing.get(row.id)
@@ -120,7 +120,7 @@ export function resultsById(db: Reader, ids: string[], outcome?: Outcome): Promi
  * Builds the history row of a result that is no longer current. `became` is the next outcome, or null if the record is
  * no longer checked.
  */
-function toPastResultRow(row: RuleResultTable, became: Outcome | null, {asOf, now}: CheckTime): RuleResultPastTable {
+function toPastResultRow(row: RuleResultTable, became: Outcome | null, {asOf, now}: CheckTime): RuleResultHistoryTable {
   const {subject, subjectId, ruleId, unitId, label, outcome, missed, since, versionFrom, fingerprint} = row
   const {dueOn, nextOn, countsOn, urgency, grounds, occurrence, late, asOf: foundOn} = row
   const evaluated = {outcome, missed, since, versionFrom, fingerprint, dueOn, nextOn, countsOn, urgency, grounds}

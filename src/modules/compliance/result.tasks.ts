@@ -2,7 +2,7 @@ import type {Deps} from '#core'
 import {pluckIds} from '#lib'
 import {accountById} from '#services/accounts'
 import {
-  type AccountCaller,
+  type CallerWithAccount,
   loadTaskItems,
   maxTaskItems,
   type ReadTasks,
@@ -10,7 +10,7 @@ import {
   type TaskItem,
 } from '#services/tasks'
 import {withQuery} from '#web'
-import {hasOfficeRole, isComplianceObserver} from './compliance-roles.ts'
+import {hasRoleBeyondSingleRecord, isComplianceObserver} from './compliance-roles.ts'
 import {loadRuleExceptionTasks} from './follow-up/exception-list.ts'
 import {
   listAssignedFollowUps,
@@ -34,13 +34,13 @@ import {buildVisibleResultsCondition} from './visible-results.store.ts'
 
 const outcomes = ['breached', 'undecided'] as const
 
-async function loadViewContext(deps: Deps, {actor, ability}: AccountCaller) {
+async function loadViewContext(deps: Deps, {actor, ability}: CallerWithAccount) {
   const account = await accountById(deps.db, actor.accountId)
   return buildResultViewContext(deps, ability, account?.lang === 'en' ? 'en' : 'th')
 }
 
 /** Names each open breach by its record and rule. The page of a result says how to correct the breach. */
-async function breachItems(deps: Deps, caller: AccountCaller, missed: 'yes' | 'no'): Promise<TaskItem[]> {
+async function breachItems(deps: Deps, caller: CallerWithAccount, missed: 'yes' | 'no'): Promise<TaskItem[]> {
   const [visible, reading] = await Promise.all([
     visibleBreachCondition(deps.db, deps, caller.ability),
     loadViewContext(deps, caller),
@@ -54,7 +54,7 @@ async function breachItems(deps: Deps, caller: AccountCaller, missed: 'yes' | 'n
 
 export const resultTasks: ReadTasks = async (deps, caller) => {
   const {actor, ability} = caller
-  if (!hasOfficeRole(actor) || !canSeeAnyResults(deps.modules, ability)) return []
+  if (!hasRoleBeyondSingleRecord(actor) || !canSeeAnyResults(deps.modules, ability)) return []
   const {counts, filter} = await countResultsNeedingAction(
     deps.db,
     deps,

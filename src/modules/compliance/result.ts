@@ -7,7 +7,7 @@ import {
   toDisplayedOutcome,
 } from '#core/rules/engine'
 import {type Day, isDay} from '#thai'
-import {serializeGrounds} from './grounds.ts'
+import {serialiseRuleResultGrounds} from './grounds.ts'
 import {maxLabelLength, occurrenceKey, type RecordToEvaluate} from './occurrences.ts'
 import {requiredRuleFacts} from './rule-facts.ts'
 import type {RuleResultTable} from './tables.ts'
@@ -48,10 +48,10 @@ export const outcomesByUrgency: readonly Outcome[] = ['breached', 'undecided', '
  * The urgency of a breach that can still be remedied. Any other result's urgency is its outcome's index in
  * `outcomesByUrgency`.
  */
-export const openBreachUrgency = -1
+export const remediableBreachUrgencyRank = -1
 
-export const urgenciesOfOutcome = (outcome: Outcome): number[] => [
-  ...(outcome === 'breached' ? [openBreachUrgency] : []),
+export const listUrgencyRanksForOutcome = (outcome: Outcome): number[] => [
+  ...(outcome === 'breached' ? [remediableBreachUrgencyRank] : []),
   outcomesByUrgency.indexOf(outcome),
 ]
 
@@ -68,7 +68,7 @@ export const resultNeedsAction = (result: {outcome: Outcome; urgency: number | n
   actionableOutcomes.includes(result.outcome) && !(isPastBreach(result) && result.dueOn !== null)
 
 /** The SQL condition for the breaches that need no more action, for which `resultNeedsAction` is false. */
-export const finishedBreachSql = '(rule_result.urgency = 0 and rule_result.due_on is not null)'
+export const breachNeedsNoActionSql = '(rule_result.urgency = 0 and rule_result.due_on is not null)'
 
 /** Returns the unit against which permissions on a result's record are checked. */
 export const resultRecordUnitId = (row: {unitId: string | null; recordUnitId?: string | null}) =>
@@ -104,7 +104,7 @@ export function toEvaluatedResult(
     outcome: evaluation.outcome,
     missed: missed ? 1 : null,
     late: state === 'late' ? 1 : null,
-    urgency: isOpen ? openBreachUrgency : outcomesByUrgency.indexOf(evaluation.outcome),
+    urgency: isOpen ? remediableBreachUrgencyRank : outcomesByUrgency.indexOf(evaluation.outcome),
     countsOn: beganOn ?? (standing && findCountingDate(rule, evaluation, standing.facts)),
     versionFrom: evaluation.version,
     fingerprint: evaluation.fingerprint,
@@ -113,7 +113,7 @@ export function toEvaluatedResult(
     // due date.
     dueOn: evaluation.dueOn ?? (beganOn && !isOpen ? beganOn : null),
     nextOn: evaluation.nextOn,
-    grounds: serializeGrounds(rule, evaluation),
+    grounds: serialiseRuleResultGrounds(rule, evaluation),
     againOn,
   }
   return {...found, digest: digestOf(found)}
@@ -212,7 +212,7 @@ function successorOf(row: StoredResult, candidates: readonly EvaluatedResult[]):
   if (row.occurrence !== '') return candidates.find(({occurrence}) => occurrence === '')
   return (
     candidates.find(({dueOn}) => dueOn === row.dueOn) ??
-    candidates.find(({urgency}) => urgency === openBreachUrgency) ??
+    candidates.find(({urgency}) => urgency === remediableBreachUrgencyRank) ??
     candidates.at(-1)
   )
 }

@@ -1,4 +1,4 @@
-import type {DefinePages} from '#web'
+import type {PageRouteRegistrar} from '#web'
 import {ruleChangeRoutes} from './change/change.routes.ts'
 import {followUpRoutes} from './follow-up/follow-up.routes.ts'
 import {forecastRoutes} from './forecast/forecast.routes.ts'
@@ -10,7 +10,7 @@ import {statementRoutes} from './statement/statement.routes.ts'
 import {yearRoutes} from './year.routes.ts'
 
 /** All routes of the compliance module, in matching order. */
-export const routes: DefinePages = (router, deps) => {
+export const routes: PageRouteRegistrar = (router, deps) => {
   resultRoutes(router, deps)
   followUpRoutes(router, deps)
   statementRoutes(router, deps)

@@ -26,7 +26,7 @@ export const listPermittedDuties = (modules: readonly Module[], ability: Ability
  * Returns a function that gives each field a grouping key. Two fields get the same key if the user may see them on the
  * same records.
  */
-export function createFieldVisibilityGrouper(ability: Ability, record: Subject): (field: string) => string {
+export function createFieldVisibilityKeyLookup(ability: Ability, record: Subject): (field: string) => string {
   const rules = ability.possibleRulesFor('read', record)
   if (!rules.some(({fields}) => fields)) return () => 'all'
   const texts = rules.map(({inverted, conditions}) => JSON.stringify([inverted, conditions]))

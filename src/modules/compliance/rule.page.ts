@@ -9,14 +9,14 @@ import {
 } from '#core/rules'
 import {
   evaluateCompiledRule,
-  isBreachOfPracticeOnly,
+  isBreachWithoutLegalViolation,
   listRulePeriods,
   listUnconfirmedRuleParameters,
   type OfficeParameter,
   type RuleCasesResult,
   toDisplayedOutcome,
 } from '#core/rules/engine'
-import {type Day, shippedCalendar} from '#thai'
+import {buildDefaultHolidayCalendar, type Day} from '#thai'
 import {pageHead, withQuery} from '#web'
 import {compliancePaths} from './addresses.ts'
 import {describeLegalFacts} from './legal-source/legal-source.page.ts'
@@ -136,7 +136,7 @@ export function rulePage(reading: ResultViewContext, {rule, counts, numbers, cas
     cases: rule.cases.map((each) => {
       const failure = failed.get(each.name)
       const expectedText = t(
-        `outcome.${toDisplayedOutcome(each.expect, each.missed ?? isPracticeDepartureTestCase(rule, each))}`,
+        `outcome.${toDisplayedOutcome(each.expect, each.missed ?? isPracticeOnlyBreachCase(rule, each))}`,
       )
       return {
         name: each.name,
@@ -156,10 +156,11 @@ export function rulePage(reading: ResultViewContext, {rule, counts, numbers, cas
   }
 }
 
-export function isPracticeDepartureTestCase(rule: Rule, {facts, asOf}: RuleCase): boolean {
-  const snapshot = snapshotFacts(rule.subject, facts as Facts, asOf, shippedCalendar())
+export function isPracticeOnlyBreachCase(rule: Rule, {facts, asOf}: RuleCase): boolean {
+  const snapshot = snapshotFacts(rule.subject, facts as Facts, asOf, buildDefaultHolidayCalendar())
   return (
-    snapshot !== null && isBreachOfPracticeOnly(rule, evaluateCompiledRule(rule, listRulePeriods(rule, []), snapshot))
+    snapshot !== null &&
+    isBreachWithoutLegalViolation(rule, evaluateCompiledRule(rule, listRulePeriods(rule, []), snapshot))
   )
 }
 

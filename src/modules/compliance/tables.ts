@@ -3,8 +3,8 @@ import type {Outcome} from '#core/rules'
 declare module '#core' {
   interface Database {
     ruleResult: RuleResultTable
-    ruleResultPast: RuleResultPastTable
-    ruleResultOfDay: RuleResultOfDayTable
+    ruleResultPast: RuleResultHistoryTable
+    ruleResultOfDay: AsOfDateResultTable
     ruleForecast: RuleForecastTable
     /**
      * The last record that an unfinished check has evaluated. Only a check with the same `fingerprint` may resume from
@@ -67,7 +67,7 @@ export type RuleResultTable = ResultColumns & {
  * never overlap. It keeps the rule version and parameters of its time. `became` is the next outcome, or null if the
  * record is no longer checked.
  */
-export type RuleResultPastTable = ResultColumns & {
+export type RuleResultHistoryTable = ResultColumns & {
   id: string
   subject: string
   subjectId: string
@@ -82,7 +82,7 @@ export type RuleResultPastTable = ResultColumns & {
 }
 
 /** A result of a separate check as of a date other than today, based on what was recorded when the check ran. */
-export type RuleResultOfDayTable = {
+export type AsOfDateResultTable = {
   id: string
   day: string
   subject: string

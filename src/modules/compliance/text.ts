@@ -12,10 +12,10 @@ import {
   type Rule,
   type RuleCase,
   type RuleCondition,
+  type RuleFunctionArgument,
   type RuleParameters,
   type RuleVersion,
   sentencePlaceholderPattern,
-  type TermArgument,
 } from '#core/rules'
 import type {Lang} from '#thai'
 
@@ -109,7 +109,7 @@ export function describeReference({fact, params}: FactReference, wording: RuleTe
 
 const durationUnits = ['days', 'workingDays', 'months', 'years'] as const
 
-function describeLaterTerm(params: Readonly<Record<string, TermArgument>>, wording: RuleTextContext): string {
+function describeLaterTerm(params: Readonly<Record<string, RuleFunctionArgument>>, wording: RuleTextContext): string {
   const t = translator(wording.lang)
   const unit = durationUnits.find((name) => name in params) ?? 'days'
   const count = Number(wording.parameters[String(params[unit])])
@@ -119,7 +119,7 @@ function describeLaterTerm(params: Readonly<Record<string, TermArgument>>, wordi
   })
 }
 
-function describeArgument(argument: TermArgument, wording: RuleTextContext): string {
+function describeArgument(argument: RuleFunctionArgument, wording: RuleTextContext): string {
   if (Array.isArray(argument)) return argument.map((name) => describeReference({fact: name}, wording)).join(', ')
   if (typeof argument !== 'string') return describeReference(argument as FactReference, wording)
   if (argument in wording.parameters) {

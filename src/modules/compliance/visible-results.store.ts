@@ -4,7 +4,7 @@ import {
   type Ability,
   cached,
   compileSqlCondition,
-  listPermissionBranches,
+  listPermissionRowFilters,
   type Reader,
   type RecordKind,
   rawQuery,
@@ -18,7 +18,7 @@ import {createObjectCache, pluckIds} from '#lib'
 import {isReadablePeriod} from './calendar-duty/calendar-duty.store.ts'
 import {currentRuleCatalogue, type LawDeps, listRulesOfSubject, loadBuiltInRuleCatalogue} from './catalogue.ts'
 import {requiredRuleFacts, usedRuleFacts} from './rule-facts.ts'
-import {createFieldVisibilityGrouper, listRuleSubjects} from './rule-subject.ts'
+import {createFieldVisibilityKeyLookup, listRuleSubjects} from './rule-subject.ts'
 
 /**
  * Up to this many results, looking up each result's record is faster than listing all records that the user may read.
@@ -32,7 +32,7 @@ const maxListedUnits = 20
  * each result's official.
  */
 const readsManyOfficials = (ability: Ability, field: string): boolean =>
-  listPermissionBranches(ability, 'read', 'Official', field)?.some(({values}) => values.length > maxListedUnits) ??
+  listPermissionRowFilters(ability, 'read', 'Official', field)?.some(({values}) => values.length > maxListedUnits) ??
   false
 
 /**
@@ -162,7 +162,7 @@ function buildSubjectConditions(
       ? [sql`(rule_result.subject = ${subject.name} and rule_result.rule_id in (${ruleIds}) and ${readable})`]
       : []
   }
-  const reachOf = createFieldVisibilityGrouper(ability, record)
+  const reachOf = createFieldVisibilityKeyLookup(ability, record)
   const {needsAll, factsOf} = ruleVisibilityRequirements(shipped)
   const alike = Map.groupBy(rules, (rule) => [needsAll(rule), ...new Set(factsOf(rule).map(reachOf))].sort().join('|'))
   return [...alike.values()].flatMap((group) => {

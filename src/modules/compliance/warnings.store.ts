@@ -1,5 +1,5 @@
 import {type Kysely, sql} from 'kysely'
-import {asciiParameter, type Database, type Reader, rawQuery, type SqlCondition} from '#core'
+import {type Database, getAsciiSqlPlaceholder, type Reader, rawQuery, type SqlCondition} from '#core'
 import {pluckIds} from '#lib'
 import type {EvaluatedResult} from './result.ts'
 import type {RecordSelection} from './result-list.store.ts'
@@ -20,7 +20,7 @@ export async function filterVisibleResults<Result extends Pick<EvaluatedResult, 
   results: Result[],
 ): Promise<Result[]> {
   const places = new Set<number>()
-  const key = asciiParameter(db)
+  const key = getAsciiSqlPlaceholder(db)
   for (let from = 0; from < results.length; from += maxTerms) {
     const batch = results.slice(from, from + maxTerms)
     // The first `select` of the union returns no rows. It only makes the union's columns take their types and

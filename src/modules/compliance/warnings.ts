@@ -11,7 +11,7 @@ import {findCheckedRecordsForPage} from './page-records.ts'
 import {buildResultPanelItem} from './panel.ts'
 import {type EvaluatedResult, resultRecordUnitId} from './result.ts'
 import {maxResultsOnRecordPage, type RecordSelection, type ResultRow, resultsOfRecords} from './result-list.store.ts'
-import {buildResultViewContext, canSeeRuleValues, restoreEvaluation} from './result-view.ts'
+import {buildResultViewContext, canSeeRuleValues, rebuildEvaluationFromResult} from './result-view.ts'
 import {buildVisibleResultsCondition} from './visible-results.store.ts'
 import {filterVisibleResults, resolveRecordIds} from './warnings.store.ts'
 
@@ -47,7 +47,7 @@ export const recordWarnings: NonNullable<Module['recordWarnings']> = async (deps
     const {subject, subjectId, ruleId} = row
     const definition = reading.catalogue.rules.get(ruleId)
     const explanation =
-      isUnfiltered && definition ? formatResultSentence(definition, restoreEvaluation(row), lang) : sentence
+      isUnfiltered && definition ? formatResultSentence(definition, rebuildEvaluationFromResult(row), lang) : sentence
     // The sentence about missing facts begins with the outcome, which the warning has stated already.
     const repeated = `${t(`outcome.${outcomeName}`)} `
     return {
@@ -61,7 +61,11 @@ export const recordWarnings: NonNullable<Module['recordWarnings']> = async (deps
     : [...warnings, {text: t('compliance.panel.more'), isSecret: false}]
 }
 
-export const visibleWarnings: NonNullable<Module['visibleWarnings']> = async (deps, ability, stored) => {
+export const filterVisibleComplianceWarnings: NonNullable<Module['visibleWarnings']> = async (
+  deps,
+  ability,
+  stored,
+) => {
   const results = stored.flatMap(({result, ...warning}) => (result ? [{...result, ...warning}] : []))
   const visible = buildVisibleResultsCondition(
     deps.db,

@@ -9,15 +9,15 @@ import {buildOutcomeTiles} from './overview.page.ts'
 import {outcomesByUrgency} from './result.ts'
 import {formatBreachTitle, formatUnconfirmedRuleWarning, type ResultViewContext} from './result-view.ts'
 import {outcomeHeadings, sumCountsByOutcome} from './rule.page.ts'
-import type {YearCount, YearRow} from './year.store.ts'
+import type {YearlyRuleOutcomeCount, YearlyRuleResultRow} from './year.store.ts'
 import {type ComplianceYear, findAdjacentYears, listYearsWithResults, type ResultHistoryCoverage} from './year.ts'
 
-type Changes = {counts: readonly YearCount[]; rows: readonly YearRow[]}
+type Changes = {counts: readonly YearlyRuleOutcomeCount[]; rows: readonly YearlyRuleResultRow[]}
 
 /** What a year's page shows: the results at its end (or today's), and what changed during the year. */
 export type ComplianceYearData = {
-  counts: readonly YearCount[]
-  breaches: readonly YearRow[]
+  counts: readonly YearlyRuleOutcomeCount[]
+  breaches: readonly YearlyRuleResultRow[]
   begun: Changes
   mended: Changes
   spans: readonly BreachSpan[]
@@ -89,7 +89,7 @@ export function yearPage(
   }
 }
 
-const sum = (counts: readonly YearCount[]): number => counts.reduce((all, {count}) => all + count, 0)
+const sum = (counts: readonly YearlyRuleOutcomeCount[]): number => counts.reduce((all, {count}) => all + count, 0)
 
 /**
  * Builds the chart of weekly breach counts. It starts at the first check, because the counts of earlier weeks are
@@ -138,12 +138,12 @@ function buildSourceNotice(
 function buildRuleRows(
   reading: ResultViewContext,
   current: boolean,
-  counts: readonly YearCount[],
-  begun: readonly YearCount[],
-  mended: readonly YearCount[],
+  counts: readonly YearlyRuleOutcomeCount[],
+  begun: readonly YearlyRuleOutcomeCount[],
+  mended: readonly YearlyRuleOutcomeCount[],
 ) {
   const {catalogue, lang, t} = reading
-  const of = (all: readonly YearCount[], {id}: Rule) => all.filter(({ruleId}) => ruleId === id)
+  const of = (all: readonly YearlyRuleOutcomeCount[], {id}: Rule) => all.filter(({ruleId}) => ruleId === id)
   return [...catalogue.rules.values()].flatMap((rule) => {
     const stood = of(counts, rule)
     const came = sum(of(begun, rule))
@@ -182,8 +182,8 @@ function buildChangeLists(reading: ResultViewContext, begun: Changes, mended: Ch
 function buildPastBreachList(
   reading: ResultViewContext,
   day: Day,
-  counts: readonly YearCount[],
-  rows: readonly YearRow[],
+  counts: readonly YearlyRuleOutcomeCount[],
+  rows: readonly YearlyRuleResultRow[],
 ) {
   const {t} = reading
   const of = {counts: counts.filter(({outcome, missed}) => toDisplayedOutcome(outcome, missed) === 'breached'), rows}
@@ -194,7 +194,7 @@ function buildPastBreachList(
   })
 }
 
-type YearLabels = {title: string; none: string; when(row: YearRow): string | null}
+type YearLabels = {title: string; none: string; when(row: YearlyRuleResultRow): string | null}
 
 /** Builds a card that lists breaches: the rows shown, the total count, and the text for an empty list. */
 function changeList(

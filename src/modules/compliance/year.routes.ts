@@ -2,9 +2,9 @@ import {cached, type Deps, type SqlCondition} from '#core'
 import {notFound} from '#lib'
 import {type Day, fiscalYearStart} from '#thai'
 import {type Ctx, getPageReader, type Routes, show} from '#web'
-import {countBreachSpans} from './cards.store.ts'
+import {countBreachesByDateRange} from './cards.store.ts'
 import {loadCheckState} from './check.store.ts'
-import {listSeparatelyCheckedDates} from './day-result.store.ts'
+import {listAsOfCheckDates} from './day-result.store.ts'
 import {resultCounts} from './result-counts.store.ts'
 import {buildResultViewContext, type ResultViewContext} from './result-view.ts'
 import {buildStatementRuleTables, loadYearStatementSummary} from './statement/edition.page.ts'
@@ -30,7 +30,7 @@ async function showYear(ctx: Ctx, deps: Deps): Promise<void> {
   const requested = parseStartedFiscalYear(String(ctx.params.year), today)
   if (requested === null) throw notFound()
   const {firstOn, asOf} = await loadCheckState(deps.db)
-  const reach = {firstOn, days: await listSeparatelyCheckedDates(deps.db), today}
+  const reach = {firstOn, days: await listAsOfCheckDates(deps.db), today}
   const known = resolveComplianceYear(requested, reach)
   const year = known.source === 'standing' ? {...known, asOf: asOf ?? today} : known
   const read = await loadYearData(
@@ -95,7 +95,7 @@ const loadYearData = cached(
     return {
       counts: source === 'kept' ? await countResultsOnDate(db, visible, asOf, source) : await resultCounts(db, visible),
       breaches: source === 'kept' ? await listBreachesOnDate(db, visible, asOf, source, maxYearListRows) : [],
-      spans: await countBreachSpans(db, visible, fiscalYearStart(year)),
+      spans: await countBreachesByDateRange(db, visible, fiscalYearStart(year)),
       begun: await loadNewBreaches(db, visible, days, maxYearListRows),
       mended: await loadResolvedBreaches(db, visible, days, maxYearListRows),
     }

@@ -7,13 +7,13 @@ import {nonRecordRemovalCauses} from './removal/removal.ts'
 import {excludeGoodPracticeCondition} from './result-list.store.ts'
 
 /** The number of results of a rule with an outcome. */
-export type YearCount = {ruleId: string; outcome: Outcome; missed: number | null; count: number}
+export type YearlyRuleOutcomeCount = {ruleId: string; outcome: Outcome; missed: number | null; count: number}
 
 /**
  * A result within a year: `on` is the day on which it was found or ended; `resultId` is the current result, if there
  * still is one.
  */
-export type YearRow = {
+export type YearlyRuleResultRow = {
   ruleId: string
   label: string
   on: Day | null
@@ -22,15 +22,15 @@ export type YearRow = {
 }
 
 /** A source of results for a query: a table, aliased as `rule_result` for the visibility condition, and its filters. */
-export type ResultSource = {from: RawBuilder<unknown>; where: Expression<SqlBool>[]}
+export type RuleResultQuerySource = {from: RawBuilder<unknown>; where: Expression<SqlBool>[]}
 
-export const currentResultSource: ResultSource = {from: sql`rule_result`, where: []}
+export const currentResultSource: RuleResultQuerySource = {from: sql`rule_result`, where: []}
 
 /**
  * The source of current breaches. It uses the urgency index, where breaches come first, so that no other results are
  * read.
  */
-const currentBreachSource = (db: Reader): ResultSource => ({
+const currentBreachSource = (db: Reader): RuleResultQuerySource => ({
   from: sql`rule_result${sql.raw(forceIndexHint(db, 'rule_result_by_urgency'))}`,
   where: [sql`rule_result.urgency <= 0`],
 })
@@ -39,18 +39,18 @@ const pastResultTable = (db: Reader): RawBuilder<unknown> =>
   sql`rule_result_past as rule_result${sql.raw(forceIndexHint(db, 'rule_result_past_ended'))}`
 
 /** Results that were current on a day, and have changed or ended since. */
-export const resultsReplacedSince = (db: Reader, day: Day): ResultSource => ({
+export const resultsReplacedSince = (db: Reader, day: Day): RuleResultQuerySource => ({
   from: pastResultTable(db),
   where: [sql`rule_result.ended_on > ${day}`, sql`rule_result.as_of <= ${day}`],
 })
 
 /** The sources of the results that were current on a date. The date must not be before the first check. */
-const currentOn = (db: Reader, day: Day, now: ResultSource = currentResultSource): ResultSource[] => [
+const currentOn = (db: Reader, day: Day, now: RuleResultQuerySource = currentResultSource): RuleResultQuerySource[] => [
   {from: now.from, where: [...now.where, sql`rule_result.as_of <= ${day}`]},
   resultsReplacedSince(db, day),
 ]
 
-export const selectRetrospectiveResults = (day: Day): ResultSource => ({
+export const selectRetrospectiveResults = (day: Day): RuleResultQuerySource => ({
   from: sql`rule_result_of_day as rule_result`,
   where: [sql`rule_result.day = ${day}`],
 })
@@ -62,7 +62,7 @@ const breached: Expression<SqlBool> = sql`rule_result.outcome = 'breached' and $
  * The query sources for the breaches that began within a period. A breach can have several history rows, so only its
  * first row is selected. A row that was replaced on the day it was written is skipped.
  */
-const begunWithin = (db: Reader, from: Day, to: Day): ResultSource[] => {
+const begunWithin = (db: Reader, from: Day, to: Day): RuleResultQuerySource[] => {
   const now = currentBreachSource(db)
   const begun = [
     breached,
@@ -84,7 +84,7 @@ const begunWithin = (db: Reader, from: Day, to: Day): ResultSource[] => {
 }
 
 /** Breaches that were put right within a period: followed by a decided outcome other than a breach. */
-const resolvedWithin = (db: Reader, from: Day, to: Day): ResultSource[] => [
+const resolvedWithin = (db: Reader, from: Day, to: Day): RuleResultQuerySource[] => [
   {
     from: pastResultTable(db),
     where: [
@@ -103,10 +103,10 @@ const resolvedWithin = (db: Reader, from: Day, to: Day): ResultSource[] => [
 
 const byRule = sql`rule_result.rule_id, rule_result.outcome, rule_result.missed`
 
-async function countFromSources(db: Reader, visible: Expression<SqlBool>, sources: ResultSource[]) {
-  const counts: YearCount[] = []
+async function countFromSources(db: Reader, visible: Expression<SqlBool>, sources: RuleResultQuerySource[]) {
+  const counts: YearlyRuleOutcomeCount[] = []
   for (const {from, where} of sources) {
-    const query = sql<YearCount>`
+    const query = sql<YearlyRuleOutcomeCount>`
       select ${byRule}, count(*) as count from ${from}
       where ${sql.join([...where, visible], sql` and `)}
       group by ${byRule}`
@@ -123,14 +123,14 @@ async function countFromSources(db: Reader, visible: Expression<SqlBool>, source
 async function listFromSources(
   db: Reader,
   visible: Expression<SqlBool>,
-  sources: ResultSource[],
+  sources: RuleResultQuerySource[],
   {on, became, latest}: ListOptions,
   limit: number,
 ) {
-  const found: YearRow[] = []
+  const found: YearlyRuleResultRow[] = []
   for (const {from, where} of sources) {
     const order = latest ? sql`${on} desc, rule_result.id desc` : sql`${on}, rule_result.id`
-    const query = sql<YearRow>`
+    const query = sql<YearlyRuleResultRow>`
       select rule_result.rule_id, rule_result.label, ${on} as ${sql.ref('on')}, ${became} as became, now.id as result_id
       from ${from} left join rule_result as now on now.subject = rule_result.subject
         and now.subject_id = rule_result.subject_id and now.rule_id = rule_result.rule_id

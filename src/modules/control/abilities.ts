@@ -1,6 +1,6 @@
 import type {DefineAbilities, Mandate} from '#core'
 import {approvalSubmitterPermissions} from '#services/approvals'
-import {assessmentSubject, controlApprovalTypes, planSubject, reportSubject, reviewSubject} from './control.ts'
+import {assessmentSubject, controlApprovalTypes, reportSubject, reviewSubject, riskPlanSubject} from './control.ts'
 
 declare module '#core' {
   interface Permissions {
@@ -26,7 +26,7 @@ export const abilities: DefineAbilities = ({allow, forbid, has, units, provinces
   const overseers = ['control-secretary', 'governor', 'deputy-governor', 'head-of-office', ...auditors] as const
   const overseen = {$in: provinces(...overseers)}
   allow('read', reportSubject, {unitId: overseen})
-  allow('read', planSubject, {unitId: overseen})
+  allow('read', riskPlanSubject, {unitId: overseen})
   allow('read', assessmentSubject, {provinceId: overseen})
   allow('read', 'Decision', {
     unitId: {$in: provinces('control-secretary', ...auditors)},
@@ -35,7 +35,7 @@ export const abilities: DefineAbilities = ({allow, forbid, has, units, provinces
 
   const ownProvinces = {$in: provinces('control-secretary')}
   allow('edit', reportSubject, {unitId: ownProvinces})
-  allow('edit', planSubject, {unitId: ownProvinces})
+  allow('edit', riskPlanSubject, {unitId: ownProvinces})
   if (!has(...auditors))
     allow(approvalSubmitterPermissions, 'Decision', {
       unitId: ownProvinces,
@@ -53,6 +53,6 @@ export const abilities: DefineAbilities = ({allow, forbid, has, units, provinces
   allow('sign', reviewSubject, {unitId: {$in: provinces('chief-auditor')}})
   if (!has(...auditors)) return
   forbid('edit', reportSubject)
-  forbid('edit', planSubject)
+  forbid('edit', riskPlanSubject)
   forbid(['write', 'submit', 'return', 'transcribe'], assessmentSubject)
 }

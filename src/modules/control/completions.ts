@@ -1,20 +1,20 @@
 import type {AutoCompletionRule} from '#modules/duties'
 import {bangkokDay, type Day} from '#thai'
-import {planSubject, reportSubject} from './control.ts'
+import {reportSubject, riskPlanSubject} from './control.ts'
 import {parseRiskSnapshot} from './plan/plan.ts'
 import {getReportFirstSentDate} from './report/report.ts'
-import type {PlanTable} from './tables.ts'
+import type {RiskPlanTable} from './tables.ts'
 import {findYearlyRecord} from './year.store.ts'
 
-const planCompletion = (dayOf: (plan: PlanTable, earlier: Day | null) => Day | null): AutoCompletionRule => ({
-  hears: [planSubject],
+const planCompletion = (dayOf: (plan: RiskPlanTable, earlier: Day | null) => Day | null): AutoCompletionRule => ({
+  hears: [riskPlanSubject],
   async dayOf(db, {unitId, fiscalYear}, earlier) {
     const plan = await findYearlyRecord(db, 'riskPlan', unitId, fiscalYear)
     return plan ? dayOf(plan, earlier) : null
   },
 })
 
-export const controlDutyCompletions: Record<string, AutoCompletionRule> = {
+export const controlDutyAutoCompletionRules: Record<string, AutoCompletionRule> = {
   'risk-plan': planCompletion(({approvedOn}) => approvedOn),
   'corruption-risks': planCompletion(({content, approvedOn, signedOn}, earlier) => {
     const risks = parseRiskSnapshot(content).filter(({kind}) => kind === 'corruption')

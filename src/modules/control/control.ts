@@ -1,17 +1,17 @@
 // The paths, record types and constants shared by the internal control report, the agencies' assessments and the risk
 // plan.
-import type {RouteTemplate} from '#services/approvals'
+import type {ApprovalRouteTemplate} from '#services/approvals'
 import type {ControlComponents} from './tables.ts'
 
 export const controlPath = '/duties/control'
 export const reportPath = (id: string): string => `${controlPath}/reports/${id}`
 export const assessmentPath = (id: string): string => `${controlPath}/assessments/${id}`
-export const planPath = (id: string): string => `${controlPath}/plans/${id}`
+export const riskPlanPath = (id: string): string => `${controlPath}/plans/${id}`
 
 export const reportSubject = 'ControlReport'
 export const assessmentSubject = 'ControlAssessment'
 export const reviewSubject = 'ControlReview'
-export const planSubject = 'RiskPlan'
+export const riskPlanSubject = 'RiskPlan'
 
 export const controlApprovalTypes = {
   certificate: 'control-certificate',
@@ -19,8 +19,17 @@ export const controlApprovalTypes = {
   results: 'risk-report',
 } as const
 
-export const fiveComponents = ['environment', 'riskAssessment', 'activities', 'information', 'monitoring'] as const
-export const controlComponents = [...fiveComponents, 'conclusion'] as const satisfies (keyof ControlComponents)[]
+export const internalControlComponents = [
+  'environment',
+  'riskAssessment',
+  'activities',
+  'information',
+  'monitoring',
+] as const
+export const controlComponents = [
+  ...internalControlComponents,
+  'conclusion',
+] as const satisfies (keyof ControlComponents)[]
 
 export const mapControlComponents = <T>(of: (name: keyof ControlComponents) => T) =>
   Object.fromEntries(controlComponents.map((name) => [name, of(name)])) as Record<keyof ControlComponents, T>
@@ -30,7 +39,9 @@ export const progressStatuses = ['done', 'under-way', 'not-begun'] as const
 /** The maximum number of rows in an agency's assessment (ปค.5), and of risks in a plan. */
 export const maxControlRows = 100
 
-export const governorApprovalRoutes = (kind: 'signature' | 'decision'): [RouteTemplate, ...RouteTemplate[]] => [
+export const governorApprovalRoutes = (
+  kind: 'signature' | 'decision',
+): [ApprovalRouteTemplate, ...ApprovalRouteTemplate[]] => [
   {id: 'governor', label: 'control.route.governor', steps: [{office: 'governor', kind}]},
   {
     id: 'line',

@@ -6,7 +6,7 @@ import {audienceWithPermission, combineTaskAudiences, defineTaskSource} from '#s
 import {abilities} from './abilities.ts'
 import {assessments} from './assessment/assessment.store.ts'
 import {lateAssessmentBriefing} from './assessment/briefing.ts'
-import {controlDutyCompletions} from './completions.ts'
+import {controlDutyAutoCompletionRules} from './completions.ts'
 import {assessmentSubject, controlApprovalTypes, controlPath, reportSubject} from './control.ts'
 import {controlDisclosurePages} from './live.ts'
 import {riskPlanBriefing} from './plan/briefing.ts'
@@ -51,7 +51,7 @@ export const control: Module = {
     return of.subject === dutySubject ? yearPanels(deps, caller, of, lang) : []
   },
   livePages: controlDisclosurePages,
-  completions: controlDutyCompletions,
+  completions: controlDutyAutoCompletionRules,
   approvalKinds: {
     [controlApprovalTypes.certificate]: async () => (await import('./report/report.paper.ts')).certificateApproval,
     [controlApprovalTypes.plan]: async () => (await import('./plan/plan.paper.ts')).planApprovals.plan,

@@ -4,7 +4,7 @@ import {listReportAssessments} from './assessment/assessment.store.ts'
 import {publicRisksPage} from './plan/plan.paper.ts'
 import {findControlReview} from './report/report.store.ts'
 import {getReportFirstSentDate, parseMergedReport} from './report/report.ts'
-import {formatLongThaiDate, thaiControlText} from './sheet.ts'
+import {formatLongThaiDate, getThaiInternalControlMessage} from './sheet.ts'
 import {findYearlyRecord} from './year.store.ts'
 
 /**
@@ -33,7 +33,10 @@ const reportPage: LivePage = async ({db, provinceId, fiscalYear}) => {
   const counted = Object.entries(counts).flatMap(([what, those]) => (those ? [[what, String(those.length)]] : []))
   const dated = Object.entries(days).map(([what, day]) => [what, day ? formatLongThaiDate(day) : 'ยังไม่ได้ดำเนินการ'])
   return [
-    {text: `สถานะ: ${thaiControlText(`state.${report.state}`)}`, table: {head: ['รายการ', 'จำนวน'], rows: counted}},
+    {
+      text: `สถานะ: ${getThaiInternalControlMessage(`state.${report.state}`)}`,
+      table: {head: ['รายการ', 'จำนวน'], rows: counted},
+    },
     {table: {head: ['ขั้นตอน', 'วันที่'], rows: dated}},
   ]
 }

@@ -6,7 +6,7 @@ import {decisionPath, decisionStateBadge, findLastSignerComment, listRecordDecis
 import {loadTimeline, toHistoryViewModel} from '#services/history'
 import {type Ctx, loadRecordPanels, show, translatorFor} from '#web'
 import {controlHomeCrumb} from './forms.ts'
-import type {AssessmentTable, PlanTable, ReportTable, ReviewTable} from './tables.ts'
+import type {AssessmentTable, ReportTable, ReviewTable, RiskPlanTable} from './tables.ts'
 
 type Badge = {tone: string; label: string}
 export type ControlPageLink = {label: string; href: string}
@@ -52,7 +52,7 @@ export const buildControlSectionView = ({
   })),
 })
 
-type State = (AssessmentTable | PlanTable | ReportTable | ReviewTable)['state']
+type State = (AssessmentTable | RiskPlanTable | ReportTable | ReviewTable)['state']
 
 const tones: Record<State, string> = {
   ...{draft: 'neutral', collecting: 'neutral', returned: 'attention', void: 'attention'},

@@ -3,10 +3,10 @@
 
 import {can} from '#core'
 import type {FormToFixBreach, FormToFixBreachContext} from '#core/rules'
-import {findFormToCorrectSignature, findSignatureForm} from '#services/approvals'
+import {findFormToCorrectSignature, findPendingSignatureForm} from '#services/approvals'
 import {listPaperEntries, paperEntryPath} from '#services/from-paper'
 import {fiscalYearEnd} from '#thai'
-import {planPath, planSubject, reportPath, reportSubject, reviewSubject} from './control.ts'
+import {reportPath, reportSubject, reviewSubject, riskPlanPath, riskPlanSubject} from './control.ts'
 import {listPlannedRisks} from './plan/plan.store.ts'
 import {hasPlanYearBegun} from './plan/plan.ts'
 import {reportById} from './report/report.store.ts'
@@ -26,7 +26,7 @@ async function nextReportForm(report: ReportTable, context: FormToFixBreachConte
     case 'reviewed':
       return deps.clock.today() < fiscalYearEnd(report.fiscalYear) ? {waitsFor: 'period'} : `${path}/proposal`
     case 'proposed':
-      return findSignatureForm(reportSubject, report.id, context)
+      return findPendingSignatureForm(reportSubject, report.id, context)
     default:
       return `${path}/sending`
   }
@@ -57,18 +57,18 @@ export async function findFormToFixRiskPlanBreach(
   const {deps, unitId, isPast} = context
   const {db, clock} = deps
   const plan = await findYearlyRecord(db, 'riskPlan', unitId ?? '', fiscalYear)
-  if (!plan) return `${planPath('new')}?year=${fiscalYear}`
-  const path = planPath(plan.id)
+  if (!plan) return `${riskPlanPath('new')}?year=${fiscalYear}`
+  const path = riskPlanPath(plan.id)
   if (isPast) {
     // Only the latest signature can be corrected, and only if it was recorded from paper.
-    const entry = (await listPaperEntries(db, {subject: planSubject, id: plan.id})).at(-1)
+    const entry = (await listPaperEntries(db, {subject: riskPlanSubject, id: plan.id})).at(-1)
     return entry && plan.state === 'approved' && entry.doneOn === plan.signedOn
       ? `${paperEntryPath(entry.id)}/correction`
-      : findFormToCorrectSignature(planSubject, plan.id, context)
+      : findFormToCorrectSignature(riskPlanSubject, plan.id, context)
   }
   const risks = await listPlannedRisks(db, plan.id)
   if (plan.state === 'draft') return risks.length === 0 ? `${path}/risks/new` : `${path}/proposal`
-  if (plan.state !== 'approved') return findSignatureForm(planSubject, plan.id, context)
+  if (plan.state !== 'approved') return findPendingSignatureForm(riskPlanSubject, plan.id, context)
   if (!hasPlanYearBegun(plan, clock.today())) return {waitsFor: 'period'}
   const unreported = risks.find(({progress}) => progress === null)
   return unreported ? `${path}/risks/${unreported.id}/result` : `${path}/results`

@@ -1,17 +1,17 @@
 import {type Caller, canSome, type Deps, type Translate, translator} from '#core'
 import {notFound} from '#lib'
 import {dutyById} from '#modules/duties'
-import {type Ctx, type DefinePages, type PanelLoader, show, translatorFor} from '#web'
+import {type Ctx, type PageRouteRegistrar, type PanelLoader, show, translatorFor} from '#web'
 import {assessmentRoutes} from './assessment/assessment.routes.ts'
 import {listEditableControlAssessments} from './assessment/assessment.store.ts'
 import {
   assessmentPath,
   assessmentSubject,
   controlPath,
-  planPath,
-  planSubject,
   reportPath,
   reportSubject,
+  riskPlanPath,
+  riskPlanSubject,
 } from './control.ts'
 import {buildControlFormLink, buildControlSectionView, type ControlPageSection, controlStateBadge} from './page.ts'
 import {planRoutes} from './plan/plan.routes.ts'
@@ -37,7 +37,7 @@ async function buildOverviewSections(
   const kinds = [
     {id: 'assessment', rows: own, address: assessmentPath, shows: canSome(ability, 'write', assessmentSubject)},
     {id: 'report', rows: reported, address: reportPath, shows: canSome(ability, 'read', reportSubject), add: 'call'},
-    {id: 'plan', rows: planned, address: planPath, shows: canSome(ability, 'read', planSubject), add: 'begin'},
+    {id: 'plan', rows: planned, address: riskPlanPath, shows: canSome(ability, 'read', riskPlanSubject), add: 'begin'},
   ]
   return kinds
     .filter(({shows}) => shows)
@@ -73,7 +73,7 @@ export const yearPanels: PanelLoader = async (deps, caller, {id}, lang) => {
   return sections.map((section) => ({view: 'control/_section', model: buildControlSectionView(section)}))
 }
 
-export const routes: DefinePages = (router, deps) => {
+export const routes: PageRouteRegistrar = (router, deps) => {
   router.get(controlPath, async (input) => {
     const ctx = input as Ctx
     if (!canSome(ctx.state.caller.ability, 'read', assessmentSubject)) throw notFound()

@@ -4,7 +4,7 @@ import {can} from '#core'
 import type {RuleSubject} from '#core/rules'
 import {defineCalendarDuty} from '#modules/compliance'
 import {fiscalYearEnd} from '#thai'
-import {controlPath, planSubject, reportSubject} from './control.ts'
+import {controlPath, reportSubject, riskPlanSubject} from './control.ts'
 import {controlReportFormNumbers, getReportFirstSentDate, listSentFormNumbers} from './report/report.ts'
 import {
   findFormToFixControlReportBreach,
@@ -82,7 +82,7 @@ export const yearlyRiskPlanDuty = defineCalendarDuty({
       lastReportedOn: dateFact('วันที่รายงานผลครั้งล่าสุด', 'day of the last report'),
     },
   },
-  record: planSubject,
+  record: riskPlanSubject,
   rows: (db, unitId) => listYearlyRecords(db, 'riskPlan', unitId),
   facts: async ({startsOn, row}, {db}) => ({
     plannedOn: row?.approvedOn ?? null,

@@ -7,13 +7,13 @@ import {
   type DocumentTemplate,
   listDocumentEditions,
   loadDocumentEdition,
-  readArchivedModel,
+  parseArchivedDocumentViewModel,
   showDocument,
 } from '#services/documents'
 import {listPaperEntries, type PaperRecordTable, parseScanIds} from '#services/from-paper'
 import {type Ctx, parseQueryParams, translatorFor, wantsJson} from '#web'
 import {assessmentSubject} from './control.ts'
-import {type ControlFormPage, formatLongThaiDate, paperOnlyFormPlaceholder, sheetView} from './sheet.ts'
+import {type ControlFormPage, controlPrintViewName, formatLongThaiDate, paperOnlyFormPlaceholder} from './sheet.ts'
 
 type ArchivedLeaf = ControlFormPage & {signature: string[]}
 type ArchivedModel = {title: string; back: string; leaves: [ArchivedLeaf, ...ArchivedLeaf[]]}
@@ -43,7 +43,7 @@ export async function showScannedForm(
   const editions = await listDocumentEditions(deps.db, name, id)
   const shown = editions.find(({edition}) => edition === Number(query.edition)) ?? (drafting ? null : editions.at(-1))
   if (!shown) return false
-  const {title, back, leaves} = readArchivedModel(
+  const {title, back, leaves} = parseArchivedDocumentViewModel(
     (await loadDocumentEdition(deps.db, name, id, shown.edition)).model,
   ) as ArchivedModel
   const entry = (await listPaperEntries(deps.db, {subject, id})).findLast(({doneOn}) => doneOn === shown.issuedOn)
@@ -64,6 +64,9 @@ export async function showScannedForm(
     }))
   const blocks = [textBlock(paperOnlyFormPlaceholder), ...(entry ? [textBlock(describePaper(entry))] : [])]
   const cover = {form: null, head: [title], to: null, wide: false, draft: false, blocks, signature: []}
-  await showDocument(ctx, deps, sheetView, {title, crumbs: [], back, leaves: [cover]}, [...scans, ...otherEditions])
+  await showDocument(ctx, deps, controlPrintViewName, {title, crumbs: [], back, leaves: [cover]}, [
+    ...scans,
+    ...otherEditions,
+  ])
   return true
 }

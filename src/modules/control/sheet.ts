@@ -11,12 +11,12 @@ import {
   toBlockViews,
 } from '#services/approvals'
 import {type BuiltDocument, type DocumentNote, readSignatureLines, signerNote} from '#services/documents'
-import {isSourceConfirmed} from '#services/settings'
+import {isBuiltInTextVerified} from '#services/settings'
 import {type Day, fiscalYearEnd, formatDay} from '#thai'
-import {fiveComponents} from './control.ts'
+import {internalControlComponents} from './control.ts'
 import type {ControlComponents, ControlRowTable} from './tables.ts'
 
-export const sheetView = 'control/print'
+export const controlPrintViewName = 'control/print'
 
 /**
  * The placeholder text that refers to the scan of a form which exists only on paper. The code recognises such forms in
@@ -45,7 +45,7 @@ export async function buildUnverifiedWordingWarnings(
   t: Translate,
   isUnsigned: boolean,
 ): Promise<DocumentNote[]> {
-  if (await isSourceConfirmed(db, 'control.formsChecked')) return []
+  if (await isBuiltInTextVerified(db, 'control.formsChecked')) return []
   const key = 'control.recalled'
   return [isUnsigned ? signerNote(t, {key}) : {text: t(key), href: null}]
 }
@@ -53,7 +53,7 @@ export async function buildUnverifiedWordingWarnings(
 export const formatLongThaiDate = (day: Day): string => formatDay(day, 'th', 'long')
 export const formatShortThaiDate = (day: Day | null): string | null => day && formatDay(day, 'th', 'short')
 export const formatFiscalYearEnd = (fiscalYear: number): string => formatLongThaiDate(fiscalYearEnd(fiscalYear))
-export const thaiControlText = (key: string): string => translator('th')(`control.${key}`)
+export const getThaiInternalControlMessage = (key: string): string => translator('th')(`control.${key}`)
 export const joinNonEmptyLines = (...texts: (string | null | undefined)[]): string => texts.filter(Boolean).join('\n')
 
 export const textTableBlock = (head: string[], rows: (string | null)[][]): DocumentBlock => ({
@@ -87,7 +87,7 @@ export function buildControlDocument(
 
 const period = (fiscalYear: number) => `สำหรับระยะเวลาดำเนินงานสิ้นสุดวันที่ ${formatFiscalYearEnd(fiscalYear)}`
 
-export const buildComponentsForm = (
+export const buildControlComponentsForm = (
   name: string,
   input: ControlComponents & {fiscalYear: number},
 ): ControlFormPage => ({
@@ -96,7 +96,10 @@ export const buildComponentsForm = (
   blocks: [
     textTableBlock(
       ['องค์ประกอบของการควบคุมภายใน', 'ผลการประเมิน/ข้อสรุป'],
-      fiveComponents.map((component) => [thaiControlText(`field.${component}`), input[component]]),
+      internalControlComponents.map((component) => [
+        getThaiInternalControlMessage(`field.${component}`),
+        input[component],
+      ]),
     ),
     headingBlock('ผลการประเมินโดยรวม'),
     ...linesToBlocks(input.conclusion),
@@ -117,7 +120,7 @@ export function buildControlEvaluationForm(
     followed.map((row) => [
       joinNonEmptyLines(row.process, row.risk, row.agency),
       row.earlierImprovement,
-      row.progress && thaiControlText(`progress.${row.progress}`),
+      row.progress && getThaiInternalControlMessage(`progress.${row.progress}`),
       row.progressWords,
     ]),
   )
@@ -130,7 +133,7 @@ export function buildControlEvaluationForm(
         [
           'ภารกิจตามกฎหมายหรือแผน/วัตถุประสงค์',
           ...['risk', 'control', 'evaluation', 'remaining', 'improvement'].map((column) =>
-            thaiControlText(`field.${column}`),
+            getThaiInternalControlMessage(`field.${column}`),
           ),
           'หน่วยงานที่รับผิดชอบ/กำหนดเสร็จ',
         ],

@@ -7,7 +7,7 @@ declare module '#core' {
     controlAssessment: AssessmentTable
     controlRow: ControlRowTable
     controlReview: ReviewTable
-    riskPlan: PlanTable
+    riskPlan: RiskPlanTable
     plannedRisk: RiskTable
   }
 }
@@ -99,7 +99,7 @@ export type ReviewTable = Recorded &
  * the date of its first approval, and `signedOn` of its latest signature. `content` and `figures` are JSON snapshots of
  * its risks as last approved and as last reported.
  */
-export type PlanTable = Recorded &
+export type RiskPlanTable = Recorded &
   Signed & {
     fiscalYear: number
     state: 'draft' | 'proposed' | 'approved' | 'reporting'

@@ -5,7 +5,7 @@ import {loadRuleDeadlines} from '#modules/compliance'
 import type {Task} from '#services/tasks'
 import {type Day, fiscalYearEnd, fiscalYearStart} from '#thai'
 import {listPendingAssessments} from './assessment/assessment.store.ts'
-import {assessmentPath, planPath, planSubject, reportPath, reportSubject, reviewSubject} from './control.ts'
+import {assessmentPath, reportPath, reportSubject, reviewSubject, riskPlanPath, riskPlanSubject} from './control.ts'
 import {riskPlans} from './plan/plan.store.ts'
 import {hasPlanYearBegun} from './plan/plan.ts'
 import {listReportsInStates} from './report/report.store.ts'
@@ -61,13 +61,13 @@ export async function reportTasks(deps: Deps, {ability}: Caller): Promise<Task[]
 
 export async function planTasks(deps: Deps, {ability}: Caller): Promise<Task[]> {
   const {db, clock} = deps
-  if (!canSome(ability, 'edit', planSubject)) return []
+  if (!canSome(ability, 'edit', riskPlanSubject)) return []
   const found = await riskPlans.all(db, ability).where('state', 'in', ['draft', 'approved']).execute()
   if (found.length === 0) return []
   const law = await loadRuleDeadlines(deps, db, {plan: 'comptroller-general/risk-plan-yearly'})
   return found.flatMap((plan) => {
     const {id, state, fiscalYear, approvedOn, reportedOn} = plan
-    const about = (what: string, dueOn: Day | null) => [task(what, 'plan', {fiscalYear}, planPath(id), dueOn)]
+    const about = (what: string, dueOn: Day | null) => [task(what, 'plan', {fiscalYear}, riskPlanPath(id), dueOn)]
     const facts = {fiscalYearStartsOn: fiscalYearStart(fiscalYear), plannedOn: approvedOn}
     if (state === 'draft') return about('plan', approvedOn ? null : law.dueOn('plan', facts))
     return reportedOn || !hasPlanYearBegun(plan, clock.today()) ? [] : about('results', law.dueOn('plan', facts))

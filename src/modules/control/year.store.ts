@@ -1,9 +1,9 @@
 // Queries that find control reports and risk plans by year or unit, and in batches for the compliance rules.
-import {type Reader, type RecordBatch, readBatch} from '#core'
-import {controlApprovalTypes, planSubject} from './control.ts'
-import type {PlanTable, ReportTable} from './tables.ts'
+import {type Reader, type RecordBatchSelector, readBatch} from '#core'
+import {controlApprovalTypes, riskPlanSubject} from './control.ts'
+import type {ReportTable, RiskPlanTable} from './tables.ts'
 
-type Yearly = {controlReport: ReportTable; riskPlan: PlanTable}
+type Yearly = {controlReport: ReportTable; riskPlan: RiskPlanTable}
 
 const rowsIn = (db: Reader, table: keyof Yearly) => db.selectFrom(table as 'riskPlan').selectAll()
 
@@ -23,7 +23,7 @@ export const listYearlyRecords = async <T extends keyof Yearly>(db: Reader, tabl
 export async function readYearlyRecordBatch<T extends keyof Yearly>(
   db: Reader,
   table: T,
-  which: RecordBatch,
+  which: RecordBatchSelector,
 ): Promise<Yearly[T][]> {
   if ('ids' in which && which.ids.length === 0) return []
   return (await readBatch(rowsIn(db, table), 'id', which)) as Yearly[T][]
@@ -37,7 +37,7 @@ export async function loadFirstRiskReportDates(
   const rows = await db
     .selectFrom('decision')
     .select(({fn}) => ['subjectId', fn.min<string | null>('closedOn').as('day')])
-    .where('subject', '=', planSubject)
+    .where('subject', '=', riskPlanSubject)
     .where('subjectId', 'in', ['', ...planIds])
     .where('matter', '=', controlApprovalTypes.results)
     .where('state', 'in', ['approved', 'noted'])

@@ -2,12 +2,12 @@
 import {z} from 'zod'
 import {
   type ApiListDescription,
+  anyObjectSchema,
+  apiDateSchema,
   badge,
-  day,
   href,
   id,
   nullableText,
-  opaqueObject,
   pickListFields,
   sortAndCountQueryParams,
   text,
@@ -37,8 +37,10 @@ export const lists: Record<string, ApiListDescription> = {
           '`ours`: with the centre. `sent`: with an agency. `answered`, `checked`: before and after the centre’s check.',
         ),
       badge,
-      receivedOn: day.describe('When the centre received it.'),
-      toldOn: day.nullable().describe('When the petitioner first heard of its progress or end; null until then.'),
+      receivedOn: apiDateSchema.describe('When the centre received it.'),
+      toldOn: apiDateSchema
+        .nullable()
+        .describe('When the petitioner first heard of its progress or end; null until then.'),
       title: nullableText.describe('What it is about; null once it is handed over.'),
       urgent: z.boolean().describe('It is marked as urgent; false once it is handed over.'),
       topic: nullableText.describe('One of the centre’s topics; null without one, or once it is handed over.'),
@@ -46,7 +48,7 @@ export const lists: Record<string, ApiListDescription> = {
     },
     page: {
       ...pickListFields('pager', 'lead', 'search', 'filters', 'chips', 'clear', 'tabs', 'add', 'arrangement', 'counts'),
-      person: opaqueObject.describe('The box that searches for a petitioner.'),
+      person: anyObjectSchema.describe('The box that searches for a petitioner.'),
     },
   },
 }

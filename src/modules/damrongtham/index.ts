@@ -5,22 +5,22 @@ import {defaultDeadlineLabel} from '#services/calendar'
 import {withUnrecordedPeriodNote} from '#services/live-pages'
 import {audienceWithPermission, combineTaskAudiences, defineTaskSource} from '#services/tasks'
 import {complaintExclusionAbilities, loadBarredRecordIds} from './concern/abilities.ts'
-import {backfillMatterBars, propagateMatterBars} from './concern/propagate-bars.ts'
+import {backfillMatterBars, propagateMatterAccessBars} from './concern/propagate-bars.ts'
 import {matterReadersHealthCheck} from './concern/readers.ts'
 import {disputeAgendaProposals} from './consumer/consumer.offer.ts'
 import {disputeRuleSubject} from './consumer/consumer.rule-subject.ts'
-import {disputeRecords} from './consumer/consumer.store.ts'
+import {disputeRecordKinds} from './consumer/consumer.store.ts'
 import {disputeSubject} from './consumer/consumer.ts'
-import {counterTasks} from './counter/tasks.ts'
+import {loadDisputeAndPermitTasks} from './counter/tasks.ts'
 import {centreOverviewCards} from './desk/cards.ts'
 import {
-  handedOverAgendaListener,
-  handedOverItemAbilities,
-  loadHandedOverItemIds,
+  agendaRemovalOnHandoverListener,
+  forbidHandedOverAgendaItems,
+  loadHiddenAgendaItemIds,
   matterAgendaProposalKind,
 } from './field/committee-offer.ts'
 import {visitRecords} from './field/visit.store.ts'
-import {docketListener} from './handover/listener.ts'
+import {createDocketToMatterListener} from './handover/listener.ts'
 import * as link from './link/index.ts'
 import {loadReferralSummaryTasks, referralTasks} from './link/tasks.ts'
 import {matterRecords} from './matter/matter.store.ts'
@@ -36,9 +36,9 @@ import {permitRuleSubject} from './permission/permission.rule-subject.ts'
 import {permitManuals, permitRequests} from './permission/permission.store.ts'
 import {rebuildPetitionerBlindIndexes} from './petitioner/petitioner.actions.ts'
 import {runPetitionerPrivacyUpgrade} from './petitioner/protect.job.ts'
-import {centreRecordSource} from './records-begin.store.ts'
+import {centreRecordKeepingStartSource} from './records-begin.store.ts'
 import {matterRiskPanels} from './report/agencies.page.ts'
-import {complaintTimesPage} from './report/live.ts'
+import {complaintHandlingTimesPage} from './report/live.ts'
 import {matterRecountJob, recountMatters, scheduleMatterRecount} from './report/recount.job.ts'
 import {centreReportingRecord, centreReportingSubject, sentReports} from './report/reporting.store.ts'
 import {centreReportingRuleSubject} from './report/rule-subject.ts'
@@ -76,17 +76,17 @@ export const damrongtham: Module = {
     ...externalExportLayouts.record,
     ...sentReports.record,
     [centreReportingSubject]: centreReportingRecord,
-    ...disputeRecords,
+    ...disputeRecordKinds,
     ...permitManuals.record,
     ...permitRequests.record,
-    ...link.referralRecords,
+    ...link.referralRecordKinds,
   },
   listeners: (deps) => [
-    docketListener(deps),
+    createDocketToMatterListener(deps),
     outdatedResultListener,
-    handedOverAgendaListener,
+    agendaRemovalOnHandoverListener,
     ...link.referralListeners,
-    {hears: [matterSubject, 'AgendaItem'], listen: propagateMatterBars},
+    {hears: [matterSubject, 'AgendaItem'], listen: propagateMatterAccessBars},
     {hears: [matterSubject, link.referralSubject, disputeSubject], listen: syncTimelinesWithEvents},
   ],
   imports: {
@@ -112,16 +112,16 @@ export const damrongtham: Module = {
   ],
   search: {
     hears: [matterSubject, link.referralSubject],
-    sources: async () => (await import('./search.store.ts')).sources,
+    sources: async () => (await import('./search.store.ts')).centreSearchSources,
   },
   offers: {[matterSubject]: matterAgendaProposalKind, [disputeSubject]: disputeAgendaProposals},
   livePages: {
-    'complaint-times': withUnrecordedPeriodNote(centreRecordSource, complaintTimesPage),
+    'complaint-times': withUnrecordedPeriodNote(centreRecordKeepingStartSource, complaintHandlingTimesPage),
   },
   ties: async (...whose) =>
-    Object.assign({}, ...(await Promise.all([loadHandedOverItemIds(...whose), loadBarredRecordIds(...whose)]))),
+    Object.assign({}, ...(await Promise.all([loadHiddenAgendaItemIds(...whose), loadBarredRecordIds(...whose)]))),
   abilities(define) {
-    handedOverItemAbilities(define)
+    forbidHandedOverAgendaItems(define)
     complaintExclusionAbilities(define)
     if (!define.has('centre-head', 'centre-officer')) return
     const subjects = [
@@ -144,7 +144,7 @@ export const damrongtham: Module = {
   healthChecks: {matters: matterReadersHealthCheck},
   tasks: [
     defineTaskSource(audienceWithPermission('open', 'Link'), loadReferralSummaryTasks),
-    defineTaskSource(audienceWithPermission('edit', 'Matter'), counterTasks),
+    defineTaskSource(audienceWithPermission('edit', 'Matter'), loadDisputeAndPermitTasks),
     defineTaskSource(
       combineTaskAudiences(audienceWithPermission('answer', 'Link'), audienceWithPermission('edit', 'Link')),
       referralTasks,
@@ -166,7 +166,7 @@ export const damrongtham: Module = {
     'damrongtham.bar-stored': backfillMatterBars,
   },
   approvalKinds: link.referralApprovals,
-  dispatches: link.referralDispatches,
+  dispatches: link.referralMailSourceLoaders,
   issuedDocuments: async () => [
     ...Object.values((await import('./consumer/consumer.papers.ts')).disputeTemplates),
     ...Object.values((await import('./permission/permission.papers.ts')).permitTemplates),

@@ -3,7 +3,7 @@ import type {Reader} from '#core'
 import {readSettings} from '#services/settings'
 import type {Day} from '#thai'
 
-export async function loadCentreLists(db: Reader, day: Day) {
+export async function loadCentreOptionLists(db: Reader, day: Day) {
   const setting = await readSettings(
     db,
     ['centre.channels', 'centre.topics', 'centre.importances', 'centre.places'],
@@ -21,4 +21,4 @@ export async function loadCentreLists(db: Reader, day: Day) {
   }
 }
 
-export type CentreLists = Awaited<ReturnType<typeof loadCentreLists>>
+export type CentreLists = Awaited<ReturnType<typeof loadCentreOptionLists>>

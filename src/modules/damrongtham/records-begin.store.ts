@@ -1,6 +1,6 @@
 import {listEarliestDates, type RecordKeepingStartSource} from '#services/settings'
 
-export const centreRecordSource: RecordKeepingStartSource = {
+export const centreRecordKeepingStartSource: RecordKeepingStartSource = {
   setting: 'records.centre',
   firstDays: (db) => listEarliestDates(db.selectFrom('matter'), 'receivedOn'),
 }

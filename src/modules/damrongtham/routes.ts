@@ -1,12 +1,12 @@
-import type {DefinePages} from '#web'
-import {concernRoutes} from './concern/concern.routes.ts'
+import type {PageRouteRegistrar} from '#web'
+import {matterAccessBarRoutes} from './concern/concern.routes.ts'
 import {consumerRoutes} from './consumer/consumer.routes.ts'
 import {deskRoutes} from './desk/desk.routes.ts'
 import {matterEntryRoutes} from './entry/entry.routes.ts'
 import {visitRoutes} from './field/visit.routes.ts'
 import {handoverRoutes} from './handover/handover.routes.ts'
 import {matterJoiningRoutes} from './joining/joining.routes.ts'
-import {serviceLinkRoutes} from './link/link.routes.ts'
+import {matterReferralRoutes} from './link/link.routes.ts'
 import {matterListRoutes} from './list/list.routes.ts'
 import {matterRoutes} from './matter/matter.routes.ts'
 import {outingRoutes} from './mobile/outing.routes.ts'
@@ -19,7 +19,7 @@ import {matterRedactionRoutes} from './redaction/redaction.routes.ts'
 import {centreReportRoutes} from './report/report.routes.ts'
 import {triageRoutes} from './triage/triage.routes.ts'
 
-export const routes: DefinePages = (router, deps) => {
+export const routes: PageRouteRegistrar = (router, deps) => {
   deskRoutes(router, deps)
   matterListRoutes(router, deps)
   matterEntryRoutes(router, deps)
@@ -34,9 +34,9 @@ export const routes: DefinePages = (router, deps) => {
   matterRoutes(router, deps)
   consumerRoutes(router, deps)
   permitRoutes(router, deps)
-  serviceLinkRoutes(router, deps)
+  matterReferralRoutes(router, deps)
   triageRoutes(router, deps)
-  concernRoutes(router, deps)
+  matterAccessBarRoutes(router, deps)
   handoverRoutes(router, deps)
   petitionerNotificationRoutes(router, deps)
 }

@@ -44,4 +44,4 @@ const letters = createIndexedSource({
   show: ({id, letter, agencyName}) => ({href: referralPath(id), title: letter ?? '', under: agencyName}),
 })
 
-export const sources = [matters, letters]
+export const centreSearchSources = [matters, letters]

@@ -18,7 +18,7 @@ import {
 import {developmentPanels} from './panels.ts'
 import {syncPlanSuperiors} from './plan/plan.actions.ts'
 import {individualPlans, syncSuperiorsJob} from './plan/plan.ts'
-import {developmentRecordSource} from './records-begin.store.ts'
+import {developmentRecordKeepingStartSource} from './records-begin.store.ts'
 import {developmentTasks} from './tasks.ts'
 import {developmentPlanLivePage, developmentReportLivePage} from './year/year.live.ts'
 import {findPlanCompletionDate} from './year/year.store.ts'
@@ -74,7 +74,7 @@ export const development: Module = {
     ['Duty', 'AppraisalResult'].includes(of.subject) ? developmentPanels(deps, caller, of, lang) : [],
   livePages: {
     'development-plan': developmentPlanLivePage,
-    'development-report': withUnrecordedPeriodNote(developmentRecordSource, developmentReportLivePage),
+    'development-report': withUnrecordedPeriodNote(developmentRecordKeepingStartSource, developmentReportLivePage),
   },
   completions: {
     'development-plan': {

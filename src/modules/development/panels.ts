@@ -6,7 +6,7 @@ import {fiscalYearOf} from '#thai'
 import {confirmButton, type PanelLoader} from '#web'
 import {loadOfficialSummaries} from './names.store.ts'
 import {loadReportingLines} from './plan/plan.actions.ts'
-import {findAppraisalWithNeeds, findIndividualPlan, listPlanActivities} from './plan/plan.store.ts'
+import {findAppraisalWithDevelopmentNeeds, findIndividualPlan, listPlanActivities} from './plan/plan.store.ts'
 import {canListIndividualPlans, individualPlanPath, individualPlanSubject, individualPlansPath} from './plan/plan.ts'
 import {developmentYearPath} from './year/year.ts'
 
@@ -22,7 +22,7 @@ const dutyPanel: PanelLoader = async ({db}, {ability}, {id}) => {
 const appraisalPanel: PanelLoader = async ({db, clock}, {ability}, {id}, lang) => {
   const t = translator(lang)
   const today = clock.today()
-  const form = await findAppraisalWithNeeds(db, ability, 'id', id, today)
+  const form = await findAppraisalWithDevelopmentNeeds(db, ability, 'id', id, today)
   if (!form) return []
   const {officialId, needs} = form
   const year = fiscalYearOf(today)

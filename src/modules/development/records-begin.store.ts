@@ -3,7 +3,7 @@ import {listEarliestDates, type RecordKeepingStartSource} from '#services/settin
 import {fiscalYearStart} from '#thai'
 import {individualPlanSubject} from './plan/plan.ts'
 
-export const developmentRecordSource: RecordKeepingStartSource = {
+export const developmentRecordKeepingStartSource: RecordKeepingStartSource = {
   setting: 'records.development',
   async firstDays(db) {
     const deleted = await findFirstYearWithDeletions(db, individualPlanSubject)

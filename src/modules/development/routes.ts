@@ -1,11 +1,11 @@
-import type {DefinePages} from '#web'
+import type {PageRouteRegistrar} from '#web'
 import {courseRoutes} from './course/course.routes.ts'
 import {decorationImportRoutes} from './decoration/import.routes.ts'
 import {developmentDocumentRoutes} from './document/document.routes.ts'
 import {planRoutes} from './plan/plan.routes.ts'
 import {developmentYearRoutes} from './year/year.routes.ts'
 
-export const routes: DefinePages = (router, deps) => {
+export const routes: PageRouteRegistrar = (router, deps) => {
   developmentYearRoutes(router, deps)
   courseRoutes(router, deps)
   planRoutes(router, deps)

@@ -1,6 +1,6 @@
 // A recurring duty in one fiscal year: a checklist of items, each with an owner, a due date and evidence.
 import type {Role} from '#core'
-import type {Certainty} from '#core/rules'
+import type {LegalBasisCertainty} from '#core/rules'
 import type {Json} from '#lib'
 import type {Day} from '#thai'
 
@@ -48,7 +48,7 @@ export type DutyTable = Recorded & {
   listYear: number
   listHash: string
   listSource: string
-  listCertainty: Certainty
+  listCertainty: LegalBasisCertainty
   /** The date on which the office last edited the checklist. An edited checklist is carried over to later years. */
   listEditedOn: Day | null
   /** When and by whom the checklist was confirmed in Mukda. Earlier releases recorded this only in the history. */

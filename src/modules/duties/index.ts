@@ -8,12 +8,12 @@ import {calendarPanel} from './calendar/calendar.ts'
 import {dutyRecords} from './duty.store.ts'
 import {dutiesPath, dutySubject} from './duty.ts'
 import {ethicsAutoCompletionRules} from './ethics/completions.ts'
-import {ethicsRecordSource, ethicsRecords} from './ethics/ethics.store.ts'
+import {ethicsRecords, ethicsRecordsStartDateSource} from './ethics/ethics.store.ts'
 import {conductBreachSubject, ethicsPath} from './ethics/ethics.ts'
 import {conductBreachPanel, ethicsAdviceTasks} from './ethics/panels-and-tasks.ts'
-import {buildEthicsReport, ethicsCodeLivePage} from './ethics/report.ts'
+import {buildEthicsCodeLivePage, buildEthicsReport} from './ethics/report.ts'
 import {listAutoCompletionRules} from './item/completion.ts'
-import {backfillDutyCompletions, createCompletionListener} from './item/item.actions.ts'
+import {backfillDutyCompletions, createItemAutoCompletionListener} from './item/item.actions.ts'
 import {buildChecklistImport} from './list/list.actions.ts'
 import {yearlyDutyRuleSubjects} from './office-year.ts'
 import {openness} from './openness/index.ts'
@@ -73,8 +73,8 @@ export const duties: Module = {
     of.subject === 'Official' ? conductBreachPanel(deps, caller, of, lang) : [],
   livePages: {
     ...openness.livePages,
-    'ethics-code': Object.assign(ethicsCodeLivePage, {alsoCounts: ethicsRecordSource}),
-    'ethics-report': Object.assign(buildEthicsReport, {alsoCounts: ethicsRecordSource}),
+    'ethics-code': Object.assign(buildEthicsCodeLivePage, {alsoCounts: ethicsRecordsStartDateSource}),
+    'ethics-report': Object.assign(buildEthicsReport, {alsoCounts: ethicsRecordsStartDateSource}),
     'pmqa-score': pmqaScorePage,
   },
   imports: {'duty-list': buildChecklistImport},
@@ -82,7 +82,7 @@ export const duties: Module = {
   listeners: (deps) => [
     {
       hears: [dutySubject, ...listAutoCompletionRules(deps.modules).flatMap(([, {hears}]) => hears)],
-      listen: createCompletionListener(deps),
+      listen: createItemAutoCompletionListener(deps),
     },
   ],
   jobs: {'duties.follow-records': backfillDutyCompletions},

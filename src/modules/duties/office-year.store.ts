@@ -4,7 +4,7 @@ import type {DutyPeriodData} from '#modules/compliance'
 import {giftPolicyDeclaredOn} from '#modules/integrity'
 import type {DutyTable} from './duty.ts'
 import {findEthicsYear} from './ethics/ethics.store.ts'
-import {sendsOwnEthicsReport} from './ethics/ethics.work.ts'
+import {isProvinceEthicsReportEnabled} from './ethics/ethics.work.ts'
 import {loadChecklist} from './list/list.ts'
 import {findPublishingDeadline, listItaPhases} from './openness/disclosure.ts'
 import {loadOpennessComplianceFacts, summarisePublications} from './openness/year-facts.ts'
@@ -18,7 +18,7 @@ export async function loadEthicsComplianceFacts({ownerId, fiscalYear, endsOn, ro
     ...published,
     disclosureItemsUnpublished: published.disclosureItemsUnpublished ?? undefined,
     fiscalYearEndsOn: endsOn,
-    reportsItself: await sendsOwnEthicsReport(db, {fiscalYear}),
+    reportsItself: await isProvinceEthicsReportEnabled(db, {fiscalYear}),
     ethicsReportSentOn: (row && (await findEthicsYear(db, row.id))?.sentOn) ?? null,
     giftPolicyDeclaredOn: await giftPolicyDeclaredOn(db, ownerId, fiscalYear),
   }

@@ -2,7 +2,7 @@
 import {can, type Reader, rowById} from '#core'
 import type {FormToFixBreach, FormToFixBreachContext} from '#core/rules'
 import {giftPolicyPath} from '#modules/integrity'
-import {findSignatureForm} from '#services/approvals'
+import {findPendingSignatureForm} from '#services/approvals'
 import {fiscalYearOf} from '#thai'
 import {findDutyYear} from './duty.store.ts'
 import {type DutyItemTable, type DutyKind, type DutyTable, dutyItemPath, dutyPath, dutySubject} from './duty.ts'
@@ -88,7 +88,7 @@ const submissionSteps: Record<PmqaStage, string | null> = {
 
 export const findFormToFixPmqaSubmissionBreach = inOpenYear('pmqa', async (db, {id}, context) => {
   const step = submissionSteps[(await findPmqaSubmission(db, id))?.state ?? 'profile']
-  return step ? pmqaYearPath(id, step) : findSignatureForm(dutySubject, id, context)
+  return step ? pmqaYearPath(id, step) : findPendingSignatureForm(dutySubject, id, context)
 })
 
 /**

@@ -1,4 +1,4 @@
-import type {DefinePages} from '#web'
+import type {PageRouteRegistrar} from '#web'
 import {ethicsAdviceRoutes} from './ethics/advice.routes.ts'
 import {conductBreachRoutes} from './ethics/breach.routes.ts'
 import {ethicsYearRoutes} from './ethics/year.routes.ts'
@@ -13,7 +13,7 @@ import {pmqaAnswerRoutes} from './pmqa/answer.routes.ts'
 import {pmqaAssessmentRoutes} from './pmqa/assessment.routes.ts'
 import {dutyYearRoutes} from './year/year.routes.ts'
 
-export const routes: DefinePages = (router, deps) => {
+export const routes: PageRouteRegistrar = (router, deps) => {
   dutyOverviewRoutes(router, deps)
   dutyYearRoutes(router, deps)
   checklistRoutes(router, deps)

@@ -1,6 +1,11 @@
 import {type Abilities, approverOffices, type DefineAbilities, type Office} from '#core'
 import {approvalSubmitterPermissions} from '#services/approvals'
-import {deniedRequestsKey, docketDutiesKey, expiredDocketDutiesKey, managedRequestsKey} from './actor-links.ts'
+import {
+  deniedRequestsKey,
+  docketAssignmentTypesKey,
+  expiredDocketDutiesKey,
+  managedDocketApprovalRequestsKey,
+} from './actor-links.ts'
 import {
   caseManagerRoles,
   disciplineDocumentType,
@@ -74,7 +79,7 @@ export const abilities: DefineAbilities = (define) => {
   const inForce = {endedOn: null, restedOn: null, id: {$nin: tied(expiredDocketDutiesKey)}}
   // A user who creates a docket becomes its case officer during that HTTP request, after permissions were built.
   // Everyone who may create dockets therefore gets the case officer's permission rule in advance.
-  for (const duty of new Set([...tied(docketDutiesKey), ...(entering.length > 0 ? ['officer'] : [])]))
+  for (const duty of new Set([...tied(docketAssignmentTypesKey), ...(entering.length > 0 ? ['officer'] : [])]))
     allow(actionsByDuty[duty as keyof typeof actionsByDuty], 'DocketDuty', {accountId, duty, ...inForce})
   allow('heed', 'DocketBar', {$or: [{accountId}, ...(officialId ? [{officialId}] : [])], liftedReason: null})
   approvalAbilities(define)
@@ -108,7 +113,7 @@ const provincesWithDisciplinaryPower = ({provinces, mandates}: Abilities, of: Of
 function approvalAbilities(define: Abilities): void {
   const {allow, forbid, has, tied} = define
   const matter = disciplineDocumentType
-  const ownDecisions = tied(managedRequestsKey)
+  const ownDecisions = tied(managedDocketApprovalRequestsKey)
   const barred = tied(deniedRequestsKey)
   allow(['read', 'follow', 'record'], 'DecisionStep', {decisionId: {$in: ownDecisions}})
   allow('recall', 'Decision', {id: {$in: ownDecisions}})

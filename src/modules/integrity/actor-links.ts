@@ -1,11 +1,11 @@
 // The per-user lists of docket assignments and approval requests from which permissions are built. Code that changes
 // one of these lists must refresh the permissions.
 
-import type {ActorLinks, LoadActorLinks} from '#core'
+import type {ActorAccessListLoader, ActorLinks} from '#core'
 import {selectUserDocketAccessLists} from './actor-links.store.ts'
 
 declare module '#core' {
-  interface ActorLinkLists {
+  interface ActorLinkedRecordIds {
     'integrity.duties': string[]
     'integrity.lapsed-duties': string[]
     'integrity.kept-papers': string[]
@@ -14,7 +14,7 @@ declare module '#core' {
 }
 
 /** The key of the list of assignment types that the user holds in any docket. */
-export const docketDutiesKey = 'integrity.duties'
+export const docketAssignmentTypesKey = 'integrity.duties'
 /** The key of the list of the user's expired assignments that the nightly job has not yet ended. */
 export const expiredDocketDutiesKey = 'integrity.lapsed-duties'
 /**
@@ -22,16 +22,16 @@ export const expiredDocketDutiesKey = 'integrity.lapsed-duties'
  * `deniedRequestsKey`, below, is the key of the requests that the user must not see: those in dockets from which the
  * user is excluded, and those that the user submitted in a docket no longer assigned to them.
  */
-export const managedRequestsKey = 'integrity.kept-papers'
+export const managedDocketApprovalRequestsKey = 'integrity.kept-papers'
 export const deniedRequestsKey = 'integrity.barred-papers'
 
-export const loadIntegrityActorLinks: LoadActorLinks = async (db, actor, day): Promise<ActorLinks> => {
+export const loadIntegrityActorLinks: ActorAccessListLoader = async (db, actor, day): Promise<ActorLinks> => {
   if (actor.kind !== 'account') return {}
   const {duties, lapsed, kept, barred} = await selectUserDocketAccessLists(db, actor, day)
   return {
-    [docketDutiesKey]: duties,
+    [docketAssignmentTypesKey]: duties,
     [expiredDocketDutiesKey]: lapsed,
-    [managedRequestsKey]: kept,
+    [managedDocketApprovalRequestsKey]: kept,
     [deniedRequestsKey]: barred,
   }
 }

@@ -29,7 +29,7 @@ import {syncPostChangesWithOrders} from './interest/listener.ts'
 import {postChangesRuleSubject} from './interest/rule-subject.ts'
 import {ownCaseTasks} from './own/own.tasks.ts'
 import {ownCasesPath} from './own/own.ts'
-import {complaintRecordSource, giftRecordSource} from './records-begin.store.ts'
+import {complaintRecordsStartDateSource, giftRecordsStartDateSource} from './records-begin.store.ts'
 import {complaintPortal} from './report/report.portal.ts'
 import {loadAgendaExclusions} from './resolution/agenda-exclusions.ts'
 import {committeeMatterListener} from './resolution/listener.ts'
@@ -142,10 +142,10 @@ export const integrity: Module = {
   },
   livePages: {
     'gift-policy': giftPolicyLivePage,
-    'gift-report': withUnrecordedPeriodNote(giftRecordSource, giftStatisticsLivePage),
+    'gift-report': withUnrecordedPeriodNote(giftRecordsStartDateSource, giftStatisticsLivePage),
     'complaint-procedure': complaintProcedurePage,
     'complaint-channel': complaintChannelsPage,
-    'complaint-statistics': withUnrecordedPeriodNote(complaintRecordSource, complaintStatisticsPage),
+    'complaint-statistics': withUnrecordedPeriodNote(complaintRecordsStartDateSource, complaintStatisticsPage),
   },
   approvalKinds: {
     [disciplineDocumentType]: async () => (await import('./step/proposal.ts')).docketStepApproval,

@@ -9,7 +9,7 @@ import {
   findingReviewRequestedStep,
   manifestOffenceStep,
 } from './branch/finding.ts'
-import {complainantAdditionStep, complainantNotifiedStep} from './complainant/correspondence.ts'
+import {complainantAddedInformationStep, complainantNotifiedStep} from './complainant/correspondence.ts'
 import {centreHandoverStep} from './complaint/taken-over.ts'
 import {defineAmendmentSteps} from './correction/amendment.ts'
 import {caseDiaryStep} from './docket/note.ts'
@@ -20,7 +20,7 @@ import {penaltyOrderedStep} from './penalty/penalty.ts'
 import {payerNotifiedStep, penaltyServedStep} from './penalty/receipt.ts'
 import {caseClosedStep, decisionReportedStep, superiorAnsweredStep} from './penalty/report.ts'
 import {reinstatedStep, suspendedStep, suspensionReviewedStep} from './penalty/suspension.ts'
-import {postStatedStep} from './power/post.ts'
+import {recordAccusedPositionStep} from './power/post.ts'
 import {committeeAnsweredStep, resolutionRecordedStep} from './resolution/resolved.ts'
 import {sentToCommitteeStep} from './resolution/sending.ts'
 import {groundsDecidedStep} from './screening/grounds.ts'
@@ -33,10 +33,10 @@ export const docketStepKinds: readonly StepKind[] = [
   // Intake of the complaint.
   centreHandoverStep,
   complainantNotifiedStep,
-  complainantAdditionStep,
+  complainantAddedInformationStep,
 
   // Screening of the complaint.
-  postStatedStep,
+  recordAccusedPositionStep,
   findingReceivedStep,
   complaintScreenedStep,
   docketMergedStep,

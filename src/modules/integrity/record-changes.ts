@@ -35,7 +35,7 @@ export const listAvailableChangeLinks = <R extends {id: string}, S extends Subje
  * Returns the row if the change is still available for it.
  * @throws Refusal conflict otherwise.
  */
-export function requireChangeAvailable<R>({isOpen}: {isOpen(row: R): boolean}, row: R): R {
+export function requireRowOpenForChange<R>({isOpen}: {isOpen(row: R): boolean}, row: R): R {
   if (!isOpen(row)) throw conflict('gift.problem.movedOn')
   return row
 }

@@ -10,7 +10,7 @@ import {selectPubliclyCountedDockets} from './statistics/statistics.store.ts'
  * view the statistics is barred from it. That person could otherwise infer the hidden docket from an unexpectedly early
  * start date.
  */
-export const complaintRecordSource: RecordKeepingStartSource = {
+export const complaintRecordsStartDateSource: RecordKeepingStartSource = {
   setting: 'records.complaints',
   async firstDays(db, today) {
     return listEarliestDates(
@@ -30,7 +30,7 @@ export async function listRecordStartDates(db: Reader, today: Day): Promise<Day[
   return [bangkokDay(first.at), ...(stated ? [stated] : [])]
 }
 
-export const giftRecordSource: RecordKeepingStartSource = {
+export const giftRecordsStartDateSource: RecordKeepingStartSource = {
   setting: 'records.gifts',
   async firstDays(db) {
     const deleted = await findFirstYearWithDeletions(db, giftSubject)

@@ -1,4 +1,4 @@
-import type {DefinePages} from '#web'
+import type {PageRouteRegistrar} from '#web'
 import {docketDeadlineRoutes} from './clock/clock.routes.ts'
 import {complainantRoutes} from './complainant/complainant.routes.ts'
 import {complaintRoutes} from './complaint/complaint.routes.ts'
@@ -16,7 +16,7 @@ import {caseResolutionRoutes} from './resolution/resolution.routes.ts'
 import {statisticsRoutes} from './statistics/statistics.routes.ts'
 import {stepRoutes} from './step/step.routes.ts'
 
-export const routes: DefinePages = (router, deps) => {
+export const routes: PageRouteRegistrar = (router, deps) => {
   docketListRoutes(router, deps)
   docketRoutes(router, deps)
   docketPeopleRoutes(router, deps)

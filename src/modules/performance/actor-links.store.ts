@@ -1,13 +1,20 @@
 // Ends the access of appraisers, reviewers and indicator owners who have left the service or moved to another unit.
 // Their access comes from being named on a record and not from a role that could expire, so the personnel register must
 // be checked.
-import {type Abilities, type ActorLinks, cachedQuery, type LoadActorLinks, type Reader, sqlBangkokDay} from '#core'
+import {
+  type Abilities,
+  type ActorAccessListLoader,
+  type ActorLinks,
+  cachedQuery,
+  type Reader,
+  sqlBangkokDay,
+} from '#core'
 import {pluckIds} from '#lib'
 import {firstMoveDateSql, isOutOfServiceOn, listMoveDates, loadServiceTimeline} from '#modules/personnel'
 import type {Day} from '#thai'
 
 declare module '#core' {
-  interface ActorLinkLists {
+  interface ActorLinkedRecordIds {
     'performance.out-of-service': string[]
     'performance.left-behind': string[]
   }
@@ -69,7 +76,7 @@ const queryFormerUnitRecords = cachedQuery((db: Reader, {officialId, day}: Offic
     ),
 )
 
-export const loadPerformanceActorLinks: LoadActorLinks = async (db, {officialId}, day): Promise<ActorLinks> => {
+export const loadPerformanceActorLinks: ActorAccessListLoader = async (db, {officialId}, day): Promise<ActorLinks> => {
   if (officialId === null) return {}
   const timeline = await loadServiceTimeline(db, officialId, 'recorded')
   if (isOutOfServiceOn(timeline, day)) return {[outOfService]: [officialId]}

@@ -1,4 +1,4 @@
-import {defineCalendarDuty, defineOneStepDutySubject} from '#modules/compliance'
+import {defineCalendarDuty, defineSingleActionDutyFacts} from '#modules/compliance'
 import {agreementsPath} from './agreement/agreement.ts'
 import {findFormToFixAppraisalRoundBreach, findFormToFixYearlyAgreementBreach} from './resolving-forms.store.ts'
 import {appraisalsPath, roundPath} from './round/round.ts'
@@ -10,7 +10,7 @@ export const performanceCalendarDuties = [
     ...ofProvince,
     rule: 'civil-service/appraisal-round-held',
     months: 6,
-    subject: defineOneStepDutySubject('appraisal-half-year', {
+    subject: defineSingleActionDutyFacts('appraisal-half-year', {
       th: 'การแจ้งผลการประเมินผลการปฏิบัติราชการ',
       en: 'telling of appraisal results',
     }),
@@ -35,7 +35,7 @@ export const performanceCalendarDuties = [
   defineCalendarDuty({
     ...ofProvince,
     rule: 'public-sector-development/agreement-made-yearly',
-    subject: defineOneStepDutySubject('agreement-year', {
+    subject: defineSingleActionDutyFacts('agreement-year', {
       th: 'การลงนามคำรับรองฉบับแรกของปี',
       en: 'first signing of an agreement',
     }),

@@ -7,7 +7,7 @@ export const weightDecimalPlaces = 2
 export const indicatorValueDecimalPlaces = 4
 
 /** A weight of 100 %. */
-export const fullWeight = 10_000
+export const hundredPercentWeight = 10_000
 /** The stored score that represents one point on a scale. */
 export const scoreUnitsPerPoint = 100_000
 /** The stored integer that represents an indicator value of 1. */

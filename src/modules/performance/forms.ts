@@ -14,7 +14,7 @@ export function requiredYesNoField(yes: string, no: string) {
 }
 
 /** A schema for a multiple choice that requires at least one of the values. */
-export const nonEmptyChoices = (values: readonly string[]) =>
+export const requiredMultipleChoiceSchema = (values: readonly string[]) =>
   multipleChoiceSchema(values).pipe(z.array(z.string()).min(1, 'form.choiceRequired'))
 
 /** The keys of repeated rows that are numbered from 0. */

@@ -37,7 +37,7 @@ import {createAgreementImportHandler} from './import/agreement-import.actions.ts
 import {indicatorsPath} from './indicator/result.ts'
 import {createAgreementArchiveListener} from './paper/agreement-archive.ts'
 import {completeFullyReleasedRounds, createAppraisalScoreImportHandler} from './paper-scores/paper-scores.actions.ts'
-import {recordWarnings} from './round/announcement-warnings.ts'
+import {loadLateAnnouncementWarnings} from './round/announcement-warnings.ts'
 import {appraisalRoundApprovalKindName, appraisalsPath, roundSubject} from './round/round.ts'
 
 export {getServingOfficialId} from './actor-links.store.ts'
@@ -48,7 +48,7 @@ export {
   selectReleasedAppraisals,
   selectStatedDevelopmentNeeds,
 } from './appraisal/gaps.store.ts'
-export {publishHonours} from './calibration/honours/index.ts'
+export {publishTopRatedOfficials} from './calibration/honours/index.ts'
 export {copyScreeningToAppraisalRounds} from './calibration/screening/index.ts'
 export {optionalDecimal} from './decimal-field.ts'
 export {indicatorPath} from './indicator/result.ts'
@@ -90,7 +90,7 @@ export const performance: Module = {
     under: ['agreements', 'indicators', 'appraisal', 'appraisals'],
     read: async () => (await import('./routes.ts')).routes,
   },
-  recordWarnings,
+  recordWarnings: loadLateAnnouncementWarnings,
   filedResults: async () => (await import('./appraisal/filed-result.actions.ts')).filedAppraisalResultHandlers,
   approvalKinds: {
     [agreementDocumentType]: async () => (await import('./agreement/agreement.paper.ts')).agreementApproval,

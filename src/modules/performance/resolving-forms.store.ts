@@ -3,7 +3,7 @@
 
 import {can, type Reader, rowById} from '#core'
 import type {FormToFixBreach, FormToFixBreachContext} from '#core/rules'
-import {findFormToCorrectSignature, findSignatureForm} from '#services/approvals'
+import {findFormToCorrectSignature, findPendingSignatureForm} from '#services/approvals'
 import {paperEntryPath} from '#services/from-paper'
 import type {Day} from '#thai'
 import {agreementPath, agreementSubject, agreementsPath, hasExternalReceiver} from './agreement/agreement.ts'
@@ -61,7 +61,7 @@ async function nextStep(
   fact: string,
 ): Promise<FormToFixBreach> {
   const {id, state} = agreement
-  if (state === 'proposed') return findSignatureForm(agreementSubject, id, context)
+  if (state === 'proposed') return findPendingSignatureForm(agreementSubject, id, context)
   const href = nextStepPath(agreement, fact)
   if (href) return {href, isAllowed: can(context.caller.ability, 'propose', agreementSubject, agreement)}
   return state === 'signed' ? findFormToCorrectSignature(agreementSubject, id, context) : null
@@ -119,7 +119,7 @@ export async function findFormToFixAppraisalRoundBreach(
   const hasEnded = endsOn <= deps.clock.today()
   if (state === 'draft') return `${roundPath(id)}/${hasEnded ? 'from-paper' : 'proposal'}`
   if (state === 'destroyed') return null
-  if (state === 'proposed') return findSignatureForm(roundSubject, id, context)
+  if (state === 'proposed') return findPendingSignatureForm(roundSubject, id, context)
   if (state === 'approved') return `${roundPath(id)}/announcement`
   if (state === 'announced' && hasEnded) return paperScoresPath(id)
   // The round's page has the buttons that create the forms and release the results.

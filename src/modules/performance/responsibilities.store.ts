@@ -11,7 +11,7 @@ import {listOpenAppraisalRounds} from './round/round.store.ts'
  * Lists the appraisal segments that an appraiser has not scored. If the appraiser has left, a higher superior may have
  * received them automatically. Those segments are included, so that they can still be handed over to a successor.
  */
-export async function listUnscoredSharesOfAssessor(db: Reader, officialId: string, today: Day) {
+export async function listUnscoredAppraisalSegmentsOfAssessor(db: Reader, officialId: string, today: Day) {
   const open = selectAppraisalsWithNames(db)
     .innerJoin('appraisalShare as share', 'share.appraisalId', 'appraisal.id')
     .select(['share.id as shareId', 'share.unitId as shareUnitId', 'share.startsOn as shareStartsOn'])

@@ -5,7 +5,7 @@ import {addDays, fullName} from '#thai'
 import {agreementPath, agreementTitle} from './agreement/agreement.ts'
 import type {AppraisalRow} from './appraisal/appraisal.store.ts'
 import {appraisalFormPath} from './appraisal/appraisal.ts'
-import {appraisalShares} from './appraisal/records.store.ts'
+import {appraisalSegments} from './appraisal/records.store.ts'
 import {assignAssessor, assignUnitAssessor, endUnitAssessor} from './assessor/assessor.actions.ts'
 import {unitAssessors} from './assessor/unit-assessor.store.ts'
 import {unitAssessorsPath} from './assessor/unit-assessor.ts'
@@ -17,7 +17,7 @@ import {
   listOpenAppraisalsOfReviewer,
   listOpenIndicatorsOfOwner,
   listUnitsAssessedBy,
-  listUnscoredSharesOfAssessor,
+  listUnscoredAppraisalSegmentsOfAssessor,
 } from './responsibilities.store.ts'
 import {formatAppraisalPeriod} from './round/round.paper.ts'
 
@@ -53,12 +53,12 @@ const appraisal: ResponsibilityKind = {
   label: 'appraisal.handover.shares',
   columns: ['appraisal_share.assessor_id', 'appraisal.assessor_id'],
   of: async (db, {officialId}, _day, _t, {clock}) =>
-    (await listUnscoredSharesOfAssessor(db, officialId, clock.today())).map((row) => ({
+    (await listUnscoredAppraisalSegmentsOfAssessor(db, officialId, clock.today())).map((row) => ({
       ...toResponsibility(row),
       id: row.shareId,
     })),
   async pass(tx, {id, to, reason}) {
-    const {appraisalId, version} = await appraisalShares.locked(tx, id, null)
+    const {appraisalId, version} = await appraisalSegments.locked(tx, id, null)
     await assignAssessor(tx, {appraisalId, shareId: id}, {assessor: to!, reason, version})
   },
 }

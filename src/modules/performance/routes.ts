@@ -1,8 +1,8 @@
-import type {DefinePages} from '#web'
+import type {PageRouteRegistrar} from '#web'
 import {agreementRoutes} from './agreement/agreement.routes.ts'
 import {agreementSigningFormRoutes} from './agreement/signing.routes.ts'
 import {appraisalRoutes} from './appraisal/appraisal.routes.ts'
-import {appraisalShareRoutes} from './appraisal/share.routes.ts'
+import {appraisalSegmentRoutes} from './appraisal/share.routes.ts'
 import {unitAssessorRoutes} from './assessor/unit-assessor.routes.ts'
 import {honoursRoutes} from './calibration/honours/index.ts'
 import {appraisalProgressRoutes} from './calibration/progress/index.ts'
@@ -28,7 +28,7 @@ import {roundRoutes} from './round/round.routes.ts'
 /**
  * Registers all routes of the performance module. Order matters, because the first matching route handles a request.
  */
-export const routes: DefinePages = (router, deps) => {
+export const routes: PageRouteRegistrar = (router, deps) => {
   // These routes must precede the agreement routes, whose `:id` pattern would match their URLs.
   dashboardRoutes(router, deps)
   cascadeCoverageRoutes(router, deps)
@@ -55,5 +55,5 @@ export const routes: DefinePages = (router, deps) => {
   roundRoutes(router, deps)
   paperScoresRoutes(router, deps)
   appraisalRoutes(router, deps)
-  appraisalShareRoutes(router, deps)
+  appraisalSegmentRoutes(router, deps)
 }

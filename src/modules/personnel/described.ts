@@ -2,13 +2,13 @@
 import {z} from 'zod'
 import {
   type ApiListDescription,
+  anyObjectSchema,
+  apiDateSchema,
   badge,
   buildOptionalPathSchema,
-  day,
   href,
   id,
   nullableText,
-  opaqueObject,
   opaqueObjects,
   pickListFields,
   sortAndCountQueryParams,
@@ -16,7 +16,7 @@ import {
   year,
 } from '#services/api'
 import {officialsPath, personnelTypes} from './official/official.ts'
-import {anyStatus, inServiceFilter, officialStatuses} from './official/official-status.ts'
+import {allStatusesFilterValue, inServiceFilter, officialStatuses} from './official/official-status.ts'
 import {orderFilterChoices, orderListSortOrders} from './order/list/list.ts'
 import {ordersPath} from './order/order.ts'
 import {positionOccupancyStatuses, positionsPath} from './position/position.ts'
@@ -40,10 +40,10 @@ export const lists: Record<string, ApiListDescription> = {
     summary: 'Officials, by name',
     query: {
       ...{q, unit, ...ranks},
-      status: z.enum([...officialStatuses, inServiceFilter, anyStatus]),
+      status: z.enum([...officialStatuses, inServiceFilter, allStatusesFilterValue]),
       ...sortAndCountQueryParams,
-      asOf: day.describe('The register as of this day, YYYY-MM-DD.'),
-      knownOn: day.describe('As far as it was recorded on this past day, YYYY-MM-DD.'),
+      asOf: apiDateSchema.describe('The register as of this day, YYYY-MM-DD.'),
+      knownOn: apiDateSchema.describe('As far as it was recorded on this past day, YYYY-MM-DD.'),
     },
     item: {
       id,
@@ -65,11 +65,11 @@ export const lists: Record<string, ApiListDescription> = {
     page: {
       ...pickListFields('total', 'previous', 'pages', 'sentence', 'search', 'filters', 'chips', 'clear'),
       ...pickListFields('arrangement', 'counts'),
-      pager: opaqueObject.nullable().describe('The links to other pages of a sorted list; else null.'),
+      pager: anyObjectSchema.nullable().describe('The links to other pages of a sorted list; else null.'),
       columns: opaqueObjects.describe(
         'The further columns that are shown, such as the column by which the list is sorted.',
       ),
-      headSort: opaqueObject
+      headSort: anyObjectSchema
         .nullable()
         .describe('Always null, because the list is in the order of names unless it is sorted.'),
       showsUsualColumns: z.boolean().describe('False if the reader has chosen other columns.'),
@@ -77,10 +77,10 @@ export const lists: Record<string, ApiListDescription> = {
       choose: buildOptionalPathSchema('the form that chooses columns and further filters'),
       quickFilters: opaqueObjects.describe('Links to the usual questions.'),
       saved: opaqueObjects.describe('The lists that the reader has saved.'),
-      moment: opaqueObject.describe('The day of `asOf` and `knownOn`, and their form.'),
+      moment: anyObjectSchema.describe('The day of `asOf` and `knownOn`, and their form.'),
       chooseColumns: buildOptionalPathSchema('the same people with columns of one’s choice'),
       export: opaqueObjects.nullable().describe('The list as files; null if the reader may export none of it.'),
-      can: opaqueObject.describe('Whether the reader may `create` officials, and `count` them in statistics.'),
+      can: anyObjectSchema.describe('Whether the reader may `create` officials, and `count` them in statistics.'),
     },
   },
   [positionsPath]: {
@@ -108,7 +108,9 @@ export const lists: Record<string, ApiListDescription> = {
         .describe('As of today. `frozen`: vacant, and not to be filled for now.'),
       badge,
       holders: z.array(holder).describe('Who holds it today.'),
-      vacantSince: day.nullable().describe('When it became vacant; null if it is occupied or no holder is known.'),
+      vacantSince: apiDateSchema
+        .nullable()
+        .describe('When it became vacant; null if it is occupied or no holder is known.'),
       vacant: nullableText.describe('`vacantSince` in words.'),
     },
     page: {
@@ -139,7 +141,7 @@ export const lists: Record<string, ApiListDescription> = {
       subject: text.describe('What it is about.'),
       kind: text.describe('Its kind in words, not as the parameter `kind` takes it.'),
       issuer: text.describe('The province or other body that gives it.'),
-      effectiveOn: day.describe('When it takes effect.'),
+      effectiveOn: apiDateSchema.describe('When it takes effect.'),
       people: z.int().describe('How many it names.'),
       badge,
     },

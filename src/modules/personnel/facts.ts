@@ -1,10 +1,10 @@
-import {type Deps, type Reader, type RecordBatch, readBatch, readInBatches} from '#core'
+import {type Deps, type Reader, type RecordBatchSelector, readBatch, readInBatches} from '#core'
 import {type FactChangeDate, type RuleRecord, type RuleSubject, readFilteredBatch} from '#core/rules'
 import {pluckIds} from '#lib'
 import {addDays, type Day, fullName} from '#thai'
 import {applyPostingsOnDate, loadDatedRowsInForce} from './official/moment/moment.store.ts'
 import {tryDecryptNationalId} from './official/official-row.ts'
-import {leftService} from './official/official-status.ts'
+import {leftServiceStatus} from './official/official-status.ts'
 import {findFormToFixOfficialBreach} from './official/rule-subject/rule-subject.forms.ts'
 import {loadProbationAndAbsenceHistory} from './official/rule-subject/rule-subject.past.store.ts'
 import {
@@ -74,14 +74,18 @@ type Row = Omit<RowOfToday, keyof ProbationAndAbsenceOnDate> & ProbationAndAbsen
 const selectOfficialsToCheckToday = (db: Reader) =>
   selectAllOfficials(db).where((where) =>
     where.or([
-      where('status', '<>', leftService),
+      where('status', '<>', leftServiceStatus),
       where('onProbationSince', 'is not', null),
       where('absentSince', 'is not', null),
       where('id', 'in', db.selectFrom('officialCircumstancePast').select('officialId')),
     ]),
   )
 
-async function loadRows(db: Reader, which: RecordBatch, from: typeof selectAllOfficials): Promise<RowOfToday[]> {
+async function loadRows(
+  db: Reader,
+  which: RecordBatchSelector,
+  from: typeof selectAllOfficials,
+): Promise<RowOfToday[]> {
   if (!('ids' in which)) return readBatch(from(db), 'id', which)
   return readInBatches(which.ids, (ids) => from(db).where('id', 'in', ids))
 }
@@ -110,12 +114,12 @@ async function buildRuleRecords(deps: Deps, stored: RowOfToday[], on: Day | null
   const probationers = stored.filter((row) => row.onProbationSince !== null || Number(row.hasHistory) === 1)
   const probations = await readProbations(db, probationers)
   const law = probationers.length > 0 ? await loadPersonnelRuleParameters(deps, probationRuleId) : null
-  const leavers = rows.filter((row) => row.status === leftService && (probations.has(row.id) || row.absentSince))
+  const leavers = rows.filter((row) => row.status === leftServiceStatus && (probations.has(row.id) || row.absentSince))
   const exits = await loadDatedRowsInForce(db, 'officialStatus', pluckIds(leavers), day)
   const absenceLaw = leavers.length > 0 ? await loadPersonnelRuleParameters(deps, absenceRule) : null
   return rows.flatMap((row): RuleRecord[] => {
     const leftOn = (exits.get(row.id)?.validFrom ?? null) as Day | null
-    if (row.status === leftService && leftOn === null) return []
+    if (row.status === leftServiceStatus && leftOn === null) return []
     const record = buildRuleRecord(row, keys)
     const begun = probations.get(row.id)
     const steps = law && begun ? listProbationStepsToCheck(begun, law, leftOn) : []

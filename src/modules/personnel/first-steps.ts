@@ -26,5 +26,5 @@ const steps: SetupChecklist['steps'] = [
   {messages: 'hrStart.positions', href: positionsPath, doneBy: (db) => db.selectFrom('position').select('id')},
 ]
 
-export const hrFirstSteps = async (ability: Ability): Promise<SetupChecklist | null> =>
+export const loadHrSetupChecklist = async (ability: Ability): Promise<SetupChecklist | null> =>
   canSome(ability, 'edit', 'Register') ? {title: 'hrStart.title', steps} : null

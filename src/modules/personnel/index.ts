@@ -8,24 +8,24 @@ import {withUnrecordedPeriodNote} from '#services/live-pages'
 import {abilities, exportOfficialsJob, exportRosterJob} from './abilities.ts'
 import {certificateAbilities, certificateRecord} from './certificate/certificate.record.ts'
 import {formerFiles} from './duplicate/former-file.ts'
-import {entryRecords} from './entry/entry.record.ts'
+import {personnelEntryRecordKinds} from './entry/entry.record.ts'
 import {officialRuleSubject} from './facts.ts'
-import {hrFirstSteps} from './first-steps.ts'
+import {loadHrSetupChecklist} from './first-steps.ts'
 import {handOverNightly} from './handover/handover.jobs.ts'
 import {successionRecord} from './handover/handover.store.ts'
 import {scheduleHandoverJob} from './handover/handover.tasks.ts'
 import {handoverJob} from './handover/handover.ts'
 import {createPersonnelImportHandler} from './import/import.actions.ts'
 import {jobs} from './import/import.jobs.ts'
-import {imports} from './import/import.store.ts'
+import {personnelImports} from './import/import.store.ts'
 import {importAbilities, importJobs} from './import/import.ts'
 import {leaveAbilities} from './leave/leave.abilities.ts'
-import {leaveRecords} from './leave/leave.record.ts'
+import {leaveRecordKinds} from './leave/leave.record.ts'
 import {leaveRuleSubject} from './leave/rule-subject.ts'
 import {createLeaveTotalsImportHandler} from './leave/totals.actions.ts'
 import {createComparisonUploadHandler} from './liaison/comparison.actions.ts'
 import {commissionLetters, comparisons, liaisonAbilities} from './liaison/liaison.ts'
-import {hrPlan, hrReport, provinceStructurePage} from './live/live.ts'
+import {hrPlanLivePage, hrReportLivePage, provinceStructurePage} from './live/live.ts'
 import {nav} from './nav.ts'
 import {listOfficeHoldersFromRegister, listPermanentlyDepartedIds} from './office-holders.store.ts'
 import {applyDueChangesNightly, endRolesOnOfficialEvents, restoreRoles} from './official/forthcoming/index.ts'
@@ -55,7 +55,7 @@ import {createUnitImportHandler} from './unit/unit-seed.actions.ts'
 
 export {findOfficialsByName, type OfficialNameMatch, splitNameAndPositionNumber} from '#services/accounts'
 export {
-  assertOfficialStays,
+  assertOfficialRemainsInUnit,
   findDepartedOfficialIds,
   findExpectedLeaverIds,
   type LastServiceDayLookup,
@@ -84,7 +84,7 @@ export type {HalfYearLeave} from './leave/half-year.store.ts'
 export {loadHalfYearLeave} from './leave/half-year.store.ts'
 export {removeScheduledLeave, saveScheduledLeave} from './leave/leave.actions.ts'
 export {findLeaveById, leaveEventSubjects, listActiveLeave, listOfficialsWithLeaveChanges} from './leave/leave.store.ts'
-export {isIllness, leaveTotalsPath, officialLeaveTotalPath} from './leave/leave.ts'
+export {isMedicalLeaveKind, leaveTotalsPath, officialLeaveTotalPath} from './leave/leave.ts'
 export type {LeaveTable} from './leave/tables.ts'
 export {describeDifference} from './liaison/difference.page.ts'
 export {agencyColumn} from './list-columns.ts'
@@ -105,7 +105,7 @@ export {tryDecryptNationalId} from './official/official-row.ts'
 export {
   atWorkStatus,
   isDepartedStatus,
-  leftService,
+  leftServiceStatus,
   resolveOfficialStatus,
   servingElsewhereStatus,
   suspendedStatus,
@@ -142,7 +142,7 @@ export {
   type IncreaseFigures,
   type MonthAmount,
   parseIncreaseFigures,
-  parseIncreaseTerms,
+  parseSalaryIncreaseTerms,
   type SalaryRoundHooks,
   sumMonthlyAmounts,
 } from './order/increase/increase.ts'
@@ -167,7 +167,7 @@ export {
   type PositionWithHolderOnDate,
   searchPermittedPositions,
 } from './position/position.store.ts'
-export {administrations} from './position/position.ts'
+export {administrationLevels} from './position/position.ts'
 export {levelsByPositionType, positionTypes} from './position/position-level.ts'
 export {
   findCallerAgencyName,
@@ -177,7 +177,7 @@ export {
   provinceOfUnit,
   type SuccessorUnit,
 } from './unit/unit.store.ts'
-export {exampleUnitsCsvUrl, isGroup} from './unit/unit.ts'
+export {exampleUnitsCsvUrl, isSubunitWithinOffice} from './unit/unit.ts'
 export {
   type DirectoryUnit,
   loadUnitDirectoryOnDate,
@@ -191,7 +191,7 @@ export {parseUnitsCsv} from './unit/unit-table.ts'
 export {loadExpectedImportAgency} from './workbook/agency-target.ts'
 export {createImportRowOfficialFinder} from './workbook/official-finder.ts'
 export {joinImportRowName, personColumns} from './workbook/person-columns.ts'
-export {buildUnitVocabularies, toImportUnits} from './workbook/unit-vocabulary.ts'
+export {buildUnitColumnAllowedValues, toImportUnits} from './workbook/unit-vocabulary.ts'
 
 export const appointmentSubject = appointmentRuleSubject.subject
 
@@ -216,17 +216,17 @@ export const personnel: Module = {
   pages: {under: ['personnel'], read: async () => (await import('./routes.ts')).routes},
   records: {
     ...personnelRecordKinds,
-    ...entryRecords,
+    ...personnelEntryRecordKinds,
     ...orderRecords,
     Certificate: certificateRecord,
     CorrectionRequest: correctionRequestRecord,
     ...formerFiles.record,
-    ...imports.record,
+    ...personnelImports.record,
     ...positions.record,
     ...positionImports.record,
     ...comparisons.record,
     ...commissionLetters.record,
-    ...leaveRecords,
+    ...leaveRecordKinds,
     ...savedLists.record,
     Succession: successionRecord,
     Unit: unitRecord,
@@ -270,8 +270,8 @@ export const personnel: Module = {
   departedOfficials: listPermanentlyDepartedIds,
   livePages: {
     structure: provinceStructurePage,
-    'hr-plan': hrPlan,
-    'hr-report': withUnrecordedPeriodNote(personnelRecordsStartSource, hrReport),
+    'hr-plan': hrPlanLivePage,
+    'hr-report': withUnrecordedPeriodNote(personnelRecordsStartSource, hrReportLivePage),
   },
   search: {
     hears: ['Position', 'Order', 'Certificate', 'CommissionLetter'],
@@ -279,7 +279,7 @@ export const personnel: Module = {
   },
   offers: {Order: orderAgendaProposalKind},
   calendar: {deadline: defaultDeadlineLabel},
-  firstSteps: hrFirstSteps,
+  firstSteps: loadHrSetupChecklist,
   tasks: taskSources,
   listeners: [
     {listen: writeBuckets},

@@ -2,7 +2,7 @@
 // withdrawing it.
 import type {Translate} from '#core'
 import type {Day} from '#thai'
-import {type Consequence, correctionReason, field, type Input} from '#web'
+import {correctionReason, field, type Input, type LabelledDerivedValue} from '#web'
 import {buildFieldError} from '#web/fields'
 
 export const latestChangeCorrectionFields = {
@@ -15,7 +15,7 @@ export type LatestChangeInput = Input<typeof latestChangeCorrectionFields>
 export const validateLatestChangeCorrection = ({manner, since}: Partial<LatestChangeInput>) =>
   manner === 'redate' && since === null ? [buildFieldError('since', 'form.required')] : []
 
-export const describeLatestChange = ({validFrom}: {validFrom: Day | null}, t: Translate): Consequence => ({
+export const describeLatestChange = ({validFrom}: {validFrom: Day | null}, t: Translate): LabelledDerivedValue => ({
   label: t('personnel.mistake.latest'),
   value: validFrom && t('personnel.mistake.on', {day: validFrom}),
 })

@@ -7,10 +7,10 @@ import {type Day, fullName} from '#thai'
 import {loadServiceTimelines} from './departure/departure.store.ts'
 import {listOfficialDepartures} from './departure/departure.ts'
 import {applyPostingsOnDate} from './official/moment/moment.store.ts'
-import {leftService, suspendedStatus} from './official/official-status.ts'
+import {leftServiceStatus, suspendedStatus} from './official/official-status.ts'
 import {parseGrantedAuthority, toMandateKind} from './order/acting/acting.ts'
-import {extractOfficeTitle, scoreUnitHeadPosition, type TitledPosition} from './position/head-title.ts'
-import {isGroup} from './unit/unit.ts'
+import {extractOfficeTitle, type PositionTitleAndLevel, scoreUnitHeadPosition} from './position/head-title.ts'
+import {isSubunitWithinOffice} from './unit/unit.ts'
 import {type DirectoryUnit, loadUnitDirectoryOnDate} from './unit/unit-directory.ts'
 
 const titles: Record<Office, RegExp> = {
@@ -24,13 +24,13 @@ const titles: Record<Office, RegExp> = {
  * Scores how well a job position matches a signing role (`office`), such as governor or unit head; 0 means no match.
  * The holder of the unit's highest-scoring position is taken to have that role.
  */
-export function rankPositionForOffice(
+export function scorePositionForSigningRole(
   office: Office,
   unit: Pick<DirectoryUnit, 'kind' | 'name'>,
-  post: TitledPosition,
+  post: PositionTitleAndLevel,
 ): number {
   const title = extractOfficeTitle(post.title)
-  if (office === 'unit-head' && !isGroup(unit)) return scoreUnitHeadPosition(unit.name, post)
+  if (office === 'unit-head' && !isSubunitWithinOffice(unit)) return scoreUnitHeadPosition(unit.name, post)
   if (titles[office].test(title)) return 10
   // The register may list the Chief of the Provincial Office simply as a director.
   const directs = office === 'head-of-office' && unit.kind === 'provincial-office' && title === 'ผู้อำนวยการ'
@@ -73,10 +73,12 @@ async function findHoldersByPosition(db: Reader, office: Office, unit: Directory
     .where('posting.supersededAt', 'is', null)
     .execute()
   const registered = new Map(postings.map(({positionId, title}) => [positionId, title]))
-  const rank = (row: Pick<(typeof postings)[number], 'positionId' | 'positionTitle'> & Omit<TitledPosition, 'title'>) =>
+  const rank = (
+    row: Pick<(typeof postings)[number], 'positionId' | 'positionTitle'> & Omit<PositionTitleAndLevel, 'title'>,
+  ) =>
     Math.max(
       ...[registered.get(row.positionId), row.positionTitle].map((title) =>
-        rankPositionForOffice(office, unit, {...row, title: title ?? ''}),
+        scorePositionForSigningRole(office, unit, {...row, title: title ?? ''}),
       ),
     )
   const ever = postings.filter((row) => rank(row) > 0).map(({officialId}) => officialId)
@@ -103,7 +105,7 @@ async function servingOn(db: Reader, ids: string[], day: Day) {
   const rows = await db.selectFrom('official').selectAll().where('id', 'in', ids).orderBy('sortKey').execute()
   const departed = await listPermanentlyDepartedIds(db, ids, day)
   return (await applyPostingsOnDate(db, rows, day)).filter(
-    ({id, status}) => status !== leftService && status !== suspendedStatus && !departed.includes(id),
+    ({id, status}) => status !== leftServiceStatus && status !== suspendedStatus && !departed.includes(id),
   )
 }
 

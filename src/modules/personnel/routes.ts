@@ -1,4 +1,4 @@
-import type {DefinePages} from '#web'
+import type {PageRouteRegistrar} from '#web'
 import {certificateRoutes} from './certificate/certificate.routes.ts'
 import {contractRoutes} from './contract/contract.routes.ts'
 import {duplicateRoutes} from './duplicate/duplicate.routes.ts'
@@ -31,7 +31,7 @@ import {staffDirectoryRoutes} from './staff-directory/staff-directory.routes.ts'
 import {unitRoutes} from './unit/unit.routes.ts'
 
 /** All pages of this module. The first route that matches an address is used. */
-export const routes: DefinePages = (router, deps) => {
+export const routes: PageRouteRegistrar = (router, deps) => {
   officialRoutes(router, deps)
   retirementRoutes(router, deps)
   rosterRoutes(router, deps)

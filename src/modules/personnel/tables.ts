@@ -6,9 +6,9 @@ declare module '#core' {
     unit: UnitTable
     unitState: UnitStateTable
     official: OfficialTable
-    officialPosting: OfficialDatedRow & PostingColumns
-    officialSalary: OfficialDatedRow & {salary: number | null}
-    officialStatus: OfficialDatedRow & {status: string; isElsewhere?: number | null}
+    officialPosting: OfficialHistoryRow & PostingColumns
+    officialSalary: OfficialHistoryRow & {salary: number | null}
+    officialStatus: OfficialHistoryRow & {status: string; isElsewhere?: number | null}
     officialEntry: EntryTable
     officialCircumstancePast: ProbationAndAbsenceHistoryTable
     probationEvaluation: ProbationEvaluationTable
@@ -131,7 +131,7 @@ export type ProbationEvaluationTable = {
  * unknown. A corrected row is kept and marked as superseded. `pending` is 1 until the start date arrives and the values
  * are copied to the `official` table.
  */
-export type OfficialDatedRow = {
+export type OfficialHistoryRow = {
   id: string
   officialId: string
   validFrom: string | null

@@ -10,7 +10,7 @@ import {breaches} from './breach/breach.store.ts'
 import {breachSubject} from './breach/breach.ts'
 import {privacyReport, processingActivitiesLivePage} from './live.store.ts'
 import {privacyPath} from './privacy.ts'
-import {privacyRecordSource} from './records-begin.store.ts'
+import {privacyRecordsStartDateSource} from './records-begin.store.ts'
 import {dataRequests} from './request/request.store.ts'
 import {ownDataLinks} from './request/request.ts'
 import {breachRuleSubject, requestRuleSubject} from './rule-subject.store.ts'
@@ -50,7 +50,7 @@ export const privacy: Module = {
   },
   livePages: {
     'processing-record': processingActivitiesLivePage,
-    'privacy-report': withUnrecordedPeriodNote(privacyRecordSource, privacyReport),
+    'privacy-report': withUnrecordedPeriodNote(privacyRecordsStartDateSource, privacyReport),
   },
   async issuedDocuments() {
     const {breachNoticeTemplate, breachSupplementDraftTemplate, dataSubjectNotificationTemplate} = await import(

@@ -3,7 +3,7 @@ import {pageHead, type Routes, show, translatorFor} from '#web'
 import {processingActivityCard} from './activity/activity.routes.ts'
 import {breachCard} from './breach/breach.page.ts'
 import {type PrivacyCardBuilder, privacyPath} from './privacy.ts'
-import {requestCard} from './request/request.page.ts'
+import {buildPendingDataRequestsCard} from './request/request.page.ts'
 import {retentionPageHead, retentionPath, retentionPeriodSubject} from './retention/retention.ts'
 
 const retentionCard: PrivacyCardBuilder = async (_deps, {ability}, lang) => {
@@ -13,7 +13,7 @@ const retentionCard: PrivacyCardBuilder = async (_deps, {ability}, lang) => {
   return {title, lead, href: retentionPath, items}
 }
 
-const cards: PrivacyCardBuilder[] = [breachCard, requestCard, processingActivityCard, retentionCard]
+const cards: PrivacyCardBuilder[] = [breachCard, buildPendingDataRequestsCard, processingActivityCard, retentionCard]
 
 export function overviewRoutes(router: Routes, deps: Deps): void {
   router.get(privacyPath, async (ctx) => {

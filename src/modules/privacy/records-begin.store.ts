@@ -1,6 +1,6 @@
 import {listEarliestDates, type RecordKeepingStartSource} from '#services/settings'
 
-export const privacyRecordSource: RecordKeepingStartSource = {
+export const privacyRecordsStartDateSource: RecordKeepingStartSource = {
   setting: 'records.privacy',
   firstDays: async (db) => [
     ...(await listEarliestDates(db.selectFrom('dataRequest'), 'receivedOn')),

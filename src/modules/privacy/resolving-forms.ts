@@ -6,13 +6,13 @@ import {
   type BreachStepName,
   type BreachTable,
   breachPath,
-  isSentInTime,
+  isBreachLetterOnTime,
   listPendingBreachNotices,
   listUnwrittenNoticeParts,
   noticeCompletedOn,
 } from './breach/breach.ts'
 import {requestById} from './request/request.store.ts'
-import {requestPath, requestSubject} from './request/request.ts'
+import {dataRequestPath, requestSubject} from './request/request.ts'
 
 /**
  * Finds the form in which a user can fix a compliance rule violation on a data subject request. For an unanswered
@@ -25,7 +25,7 @@ export const findFormToFixDataRequestBreach: RuleSubject['mend'] = async (id, _f
   // Nobody answers a request about their own data.
   const isOwn = request.officialId !== null && request.officialId === caller.actor.officialId
   return {
-    href: `${requestPath(id)}/${request.answeredOn ? 'withdrawal' : 'answer'}`,
+    href: `${dataRequestPath(id)}/${request.answeredOn ? 'withdrawal' : 'answer'}`,
     isAllowed: can(caller.ability, 'answer', requestSubject, request),
     role: isOwn && hasRole(caller.actor, 'privacy-officer') ? 'head-of-office' : 'privacy-officer',
   }
@@ -35,7 +35,7 @@ function findBreachStep(breach: BreachTable): BreachStepName {
   const [next] = listPendingBreachNotices(breach)
   if (next) return next === 'supplement' && listUnwrittenNoticeParts(breach).length > 0 ? 'facts' : next
   const completedOn = noticeCompletedOn(breach)
-  return completedOn && isSentInTime(breach, completedOn) ? 'mistake' : 'facts'
+  return completedOn && isBreachLetterOnTime(breach, completedOn) ? 'mistake' : 'facts'
 }
 
 export const findFormToFixDataBreachViolation: RuleSubject['mend'] = async (id, _fact, {deps}) => {

@@ -1,7 +1,7 @@
 // Supplies the facts about data subject requests and data breaches that the compliance rules check.
 
-import {asUntypedDatabase, can, type Reader, type RecordBatch, type RowOf, readBatch} from '#core'
-import type {RuleSubject, RuleTerm, Subject} from '#core/rules'
+import {asUntypedDatabase, can, type Reader, type RecordBatchSelector, type RowOf, readBatch} from '#core'
+import type {RuleFunctionDefinition, RuleSubject, Subject} from '#core/rules'
 import {hourMs, shortIdCode} from '#lib'
 import {bangkokDay} from '#thai'
 import {
@@ -14,7 +14,7 @@ import {
 import {isStopProcessingKind, requestSubject} from './request/request.ts'
 import {findFormToFixDataBreachViolation, findFormToFixDataRequestBreach} from './resolving-forms.ts'
 
-function loadRowBatch<T extends 'dataRequest' | 'dataBreach'>(db: Reader, table: T, which: RecordBatch) {
+function loadRowBatch<T extends 'dataRequest' | 'dataBreach'>(db: Reader, table: T, which: RecordBatchSelector) {
   const all = asUntypedDatabase(db)
     .selectFrom(table as 'any')
     .selectAll()
@@ -51,7 +51,7 @@ export const requestRuleSubject: RuleSubject = {
 
 const instant = {from: 'fact', type: 'instant'} as const
 
-const terms: Record<string, RuleTerm> = {
+const terms: Record<string, RuleFunctionDefinition> = {
   hoursBetween: {
     gives: 'number',
     params: {from: instant, to: instant},

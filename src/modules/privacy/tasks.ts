@@ -5,7 +5,7 @@ import {bangkokDay} from '#thai'
 import {breaches} from './breach/breach.store.ts'
 import {breachPath, breachSubject, listPendingBreachNotices} from './breach/breach.ts'
 import {listOpenDataRequests} from './request/request.store.ts'
-import {isCopyAvailable, requestPath, requestSubject} from './request/request.ts'
+import {dataRequestPath, isCopyAvailable, requestSubject} from './request/request.ts'
 
 export async function privacyTasks({db, clock}: Deps, {ability}: Caller): Promise<Task[]> {
   const [openRequests, breached] = await Promise.all([
@@ -20,8 +20,8 @@ export async function privacyTasks({db, clock}: Deps, {ability}: Caller): Promis
       return {
         label: {key: `dataRequest.task.${action}`},
         about,
-        href: requestPath(row.id),
-        ...(action === 'answer' && {kind: 'request' as const, form: `${requestPath(row.id)}/answer`}),
+        href: dataRequestPath(row.id),
+        ...(action === 'answer' && {kind: 'request' as const, form: `${dataRequestPath(row.id)}/answer`}),
         dueOn: action === 'answer' ? row.dueOn : null,
         cameOn: row.answeredOn ?? row.receivedOn,
       }

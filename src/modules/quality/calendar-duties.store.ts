@@ -1,5 +1,5 @@
 import type {Reader} from '#core'
-import {buildRollingYearlyDutyFacts, defineCalendarDuty, defineOneStepDutySubject} from '#modules/compliance'
+import {buildRollingYearlyDutyFacts, defineCalendarDuty, defineSingleActionDutyFacts} from '#modules/compliance'
 import {assessmentsPath, getAssessmentReportDateAndYear, selfAssessmentKind} from './assessment/assessment.ts'
 import {findFormToFixQualityReportBreach, findFormToFixSelfAssessmentBreach} from './resolving-forms.ts'
 
@@ -20,7 +20,7 @@ export const calendarDuties = [
   defineCalendarDuty({
     ...yearly,
     rule: 'internal-auditors/internal-assessment-yearly',
-    subject: defineOneStepDutySubject('self-assessment-year', {th: 'การประเมินตนเอง', en: 'internal assessment'}),
+    subject: defineSingleActionDutyFacts('self-assessment-year', {th: 'การประเมินตนเอง', en: 'internal assessment'}),
     rows: (db, unitId) =>
       assessments(db, unitId)
         .select(['completedOn as day', 'fiscalYear as forYear'])
@@ -32,7 +32,7 @@ export const calendarDuties = [
   defineCalendarDuty({
     ...yearly,
     rule: 'internal-auditors/assessment-results-reported',
-    subject: defineOneStepDutySubject('quality-report-year', {
+    subject: defineSingleActionDutyFacts('quality-report-year', {
       th: 'การรายงานผลการประเมินคุณภาพ',
       en: 'report on quality',
     }),

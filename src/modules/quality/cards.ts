@@ -2,7 +2,7 @@ import type {Module, Translate} from '#core'
 import {listOwnAuditUnits} from '#modules/audit'
 import {buildNoDataCard, buildOverviewCard, type OverviewCard} from '#services/briefing'
 import {daysBetween, formatNumber} from '#thai'
-import type {PageReader} from '#web'
+import type {PageViewerContext} from '#web'
 import {buildGaugeChart, buildTimelineChart} from '#web/charts'
 import {listUnitAssessments} from './assessment/assessment.store.ts'
 import {assessmentsPath} from './assessment/assessment.ts'
@@ -22,15 +22,15 @@ export const overview: NonNullable<Module['overview']> = async (deps, reader, ca
     listUnitAssessments(deps.db, unit.id),
     readinessTasks(deps, caller),
   ])
-  const shown = cycleCard(cycle, rows, reader)
+  const shown = buildAssessmentCycleCard(cycle, rows, reader)
   const note = ready ? {label: reader.t('overview.cycle.ready', {percent: ready.count ?? 0}), href: qualityPath} : null
   return [{...shown, note: shown.note ?? note}]
 }
 
-export function cycleCard(
+export function buildAssessmentCycleCard(
   {from, dueOn}: AssessmentCycle,
   rows: readonly QualityAssessmentTable[],
-  reader: PageReader,
+  reader: PageViewerContext,
 ): OverviewCard {
   const {today, lang, t} = reader
   const heading = {id: 'cycle', title: t('overview.cycle.title'), href: assessmentsPath}

@@ -3,7 +3,7 @@
 import type {Reader, Tx} from '#core'
 import {invalidField} from '#lib'
 import {listAuditUnitSigners, loadAuditorBatch} from '#modules/audit'
-import {assertOfficialStays} from '#modules/personnel'
+import {assertOfficialRemainsInUnit} from '#modules/personnel'
 import type {Day} from '#thai'
 import {fullName} from '#thai'
 
@@ -30,7 +30,8 @@ export async function requireTaskOwnerName(
 ): Promise<string> {
   const owner = (await listAuditUnitStaff(tx.db, unitId)).find(({id}) => id === officialId)
   if (!owner) throw invalidField('ownerId', 'schedule.problem.notInService')
-  if (dueOn) await assertOfficialStays(tx.db, 'ownerId', {officialId, unitId, name: owner.name}, tx.today, dueOn)
+  if (dueOn)
+    await assertOfficialRemainsInUnit(tx.db, 'ownerId', {officialId, unitId, name: owner.name}, tx.today, dueOn)
   return owner.name
 }
 

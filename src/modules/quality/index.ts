@@ -13,14 +13,14 @@ import {assessorPanels} from './assessor/assessor.panel.ts'
 import {assessors} from './assessor/assessor.store.ts'
 import {assessorTasks} from './assessor/assessor.tasks.ts'
 import {assessorWarnings} from './assessor/assessor.warnings.ts'
-import {assessorViewMiddleware, assessorViewRecord} from './assessor/assessor-viewing.ts'
+import {assessorAccessTrackingMiddleware, assessorPageViewRecordKinds} from './assessor/assessor-viewing.ts'
 import {calendarDuties} from './calendar-duties.store.ts'
 import {overview} from './cards.ts'
 import {describeExternalAssessmentStatus} from './cycle/cycle-status.ts'
 import {standardEvidence} from './evidence/evidence.store.ts'
 import {improvements} from './improvement/improvement.store.ts'
 import {assessorNotes} from './note/assessor-note.store.ts'
-import {programmeRecord, programmeRuleSubject} from './programme/quality-programme.rule-subject.ts'
+import {programmeRuleSubject, qualityProgrammeRecordKinds} from './programme/quality-programme.rule-subject.ts'
 import {qualityTasks} from './quality.tasks.ts'
 import {qualityPath} from './quality-tabs.ts'
 import {readinessTasks} from './readiness/readiness.tasks.ts'
@@ -32,7 +32,7 @@ export const quality: Module = {
     assessorAbilities(define)
   },
   scopes: {'quality-assessment': resolveAssessmentScope},
-  middleware: assessorViewMiddleware,
+  middleware: assessorAccessTrackingMiddleware,
   pages: {under: ['audit'], read: async () => (await import('./routes.ts')).routes},
   nav: [
     {
@@ -49,8 +49,8 @@ export const quality: Module = {
     ...improvements.record,
     ...assessors.record,
     ...assessorNotes.record,
-    ...assessorViewRecord,
-    ...programmeRecord,
+    ...assessorPageViewRecordKinds,
+    ...qualityProgrammeRecordKinds,
   },
   recordWarnings: assessorWarnings,
   issuedDocuments: async () => [

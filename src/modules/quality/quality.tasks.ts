@@ -3,7 +3,7 @@
 import {type Actor, can, type Deps, hasRole} from '#core'
 import {listOwnAuditUnits} from '#modules/audit'
 import {literalMessage} from '#services/briefing'
-import {buildSummaryTask, includeItemIfSingle, type ReadTasks, type Task} from '#services/tasks'
+import {buildSummaryTask, buildTaskItemsIfSingle, type ReadTasks, type Task} from '#services/tasks'
 import {addMonths} from '#thai'
 import {listAssessmentDraftsAwaitingResponse, listAssessmentsAwaitingHead} from './assessment/assessment.store.ts'
 import {assessmentPath, assessmentsPath, isSelfAssessment} from './assessment/assessment.ts'
@@ -63,7 +63,7 @@ export const qualityTasks: ReadTasks = async (deps, {ability, actor}) => {
     ),
     ...buildSummaryTask('quality.tile.late', late.count, improvementsPath, {
       dueOn: late.dueOn,
-      ...includeItemIfSingle(late.count, {
+      ...buildTaskItemsIfSingle(late.count, {
         about: literalMessage(late.remedy),
         form: `${improvementPath(late.id)}/follow-ups/new`,
       }),

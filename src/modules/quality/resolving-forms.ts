@@ -3,7 +3,7 @@
 import {can} from '#core'
 import type {FormToFixBreach, FormToFixBreachContext} from '#core/rules'
 import {findDutyCompletionForYear} from '#modules/compliance'
-import {findFormToCorrectSignature, findRequestForm} from '#services/approvals'
+import {findFormToAdvanceApproval, findFormToCorrectSignature} from '#services/approvals'
 import {fiscalYearOf} from '#thai'
 import {
   acceptsReceivedReport,
@@ -15,7 +15,7 @@ import {
   getAssessmentReportDateAndYear,
   hasUnitHadChanceToRespond,
   isAssessmentCompleted,
-  isFromReceivedReport,
+  isFromExternalAssessorReport,
   isPastPaperAssessment,
   isReportedOnPaper,
   isSelfAssessment,
@@ -37,7 +37,7 @@ const datesPath = (id: string) => `${assessmentPath(id)}/dates`
  */
 function reportCorrectionForm(row: AssessmentProgress): FormToFixBreach {
   if (acceptsReceivedReport(row)) return receivedReportPath(row.id)
-  return canAmendAssessment(row) && (isFromReceivedReport(row) || row.onPaper === 1)
+  return canAmendAssessment(row) && (isFromExternalAssessorReport(row) || row.onPaper === 1)
     ? `${assessmentPath(row.id)}/revision`
     : null
 }
@@ -92,7 +92,7 @@ export async function findFormToFixQualityReportBreach(
       : findFormToCorrectSignature(assessmentSubject, reported.id, context)
   const ofYear = rows.filter(({fiscalYear}) => fiscalYear === year)
   const requestId = ofYear.find((row) => row.requestId)?.requestId
-  if (requestId) return findRequestForm(requestId, context)
+  if (requestId) return findFormToAdvanceApproval(requestId, context)
   const concluded = ofYear.find(({state}) => state === 'concluded')
   return concluded ? `${assessmentPath(concluded.id)}/proposal` : selfAssessmentStep(rows, year, context)
 }

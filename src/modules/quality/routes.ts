@@ -1,4 +1,4 @@
-import type {DefinePages} from '#web'
+import type {PageRouteRegistrar} from '#web'
 import {assessmentRoutes} from './assessment/assessment.routes.ts'
 import {assessmentWorkflowRoutes} from './assessment/assessment-workflow.routes.ts'
 import {practiceScoreRoutes} from './assessment/practice-score.routes.ts'
@@ -15,7 +15,7 @@ import {sampleRoutes} from './sample/engagement-sample.routes.ts'
 import {standardRoutes} from './standard/standard.routes.ts'
 
 /** Registers all pages of the quality module, in the order in which URLs are matched. */
-export const routes: DefinePages = (router, deps) => {
+export const routes: PageRouteRegistrar = (router, deps) => {
   assessmentRoutes(router, deps)
   assessmentWorkflowRoutes(router, deps)
   receivedReportRoutes(router, deps)

@@ -1,6 +1,6 @@
 import type {Reader} from '#core'
 import type {FormToFixBreachContext} from '#core/rules'
-import {defineCalendarDuty, defineOneStepDutySubject} from '#modules/compliance'
+import {defineCalendarDuty, defineSingleActionDutyFacts} from '#modules/compliance'
 import {addDays, type Day} from '#thai'
 import {civilServantStaffKind, employeeStaffKind, type RoundKey, roundPath, roundsPath} from './round/round.ts'
 import {findFormToFixSalaryOrderBreach} from './rule-subject/resolving-forms.store.ts'
@@ -32,7 +32,7 @@ export const calendarDuties = [
     ...buildRoundDuty(civilServantStaffKind),
     rule: 'civil-service/pay-rise-ordered',
     months: 6,
-    subject: defineOneStepDutySubject('pay-rise-half-year', {
+    subject: defineSingleActionDutyFacts('pay-rise-half-year', {
       th: 'การออกคำสั่งเลื่อนเงินเดือน',
       en: 'order of salary increases',
     }),
@@ -43,7 +43,7 @@ export const calendarDuties = [
   defineCalendarDuty({
     ...buildRoundDuty(employeeStaffKind),
     rule: 'civil-service/employee-rise-ordered',
-    subject: defineOneStepDutySubject('employee-rise-year', {
+    subject: defineSingleActionDutyFacts('employee-rise-year', {
       th: 'การออกคำสั่งเลื่อนค่าตอบแทน',
       en: 'order of wage increases',
     }),

@@ -31,6 +31,6 @@ export function calculateIncrease({salary, base, ceiling}: IncreaseBasis, percen
 export const percentOfAmount = (amount: number, percent: number): number =>
   Math.floor((amount * percent) / hundredPercent)
 
-export const hundredthsText = (hundredths: number): string => (hundredths / 100).toFixed(2)
+export const formatHundredthsAsDecimal = (hundredths: number): string => (hundredths / 100).toFixed(2)
 
-export const bahtOrNull = (satang: number | null): string | null => (satang === null ? null : formatBaht(satang))
+export const formatBahtOrNull = (satang: number | null): string | null => (satang === null ? null : formatBaht(satang))

@@ -1,7 +1,7 @@
 // Reads a salary round's legal parameters and eligibility conditions from the rules.
 import type {Deps, Reader} from '#core'
 import type {Evaluation, Facts, RuleParametersAndEvaluator} from '#core/rules'
-import {lawNumbers, loadRuleDeadlines} from '#modules/compliance'
+import {loadRuleDeadlines, loadRuleParametersAndEvaluator} from '#modules/compliance'
 import {isEmployeeRound, type RoundKey} from './round/round.ts'
 
 type LawDeps = Pick<Deps, 'modules' | 'clock' | 'officeLaw'>
@@ -48,7 +48,7 @@ const eligibilityRules = ['pay-rise-eligibility', 'pay-rise-times-absent', 'pay-
 export async function loadEligibilityEvaluator(deps: LawDeps, db: Reader, round: RoundKey) {
   const rules: RuleParametersAndEvaluator[] = []
   for (const name of isEmployeeRound(round) ? ['employee-rise'] : eligibilityRules)
-    rules.push(await lawNumbers({...deps, db}, `civil-service/${name}`))
+    rules.push(await loadRuleParametersAndEvaluator({...deps, db}, `civil-service/${name}`))
   // Evaluations are cached, because many officials have the same score and no leave.
   const cache = new Map<string, Evaluation[]>()
   return (facts: Facts) =>

@@ -1,6 +1,6 @@
 import {can, canSome, translator} from '#core'
 import type {PanelLoader} from '#web'
-import {hundredthsText} from './increase.ts'
+import {formatHundredthsAsDecimal} from './increase.ts'
 import {listOfficialSalaryResults} from './line/line.store.ts'
 import {roundOfOrder} from './round/round.store.ts'
 import {roundName, roundPath, salaryLinePath} from './round/round.ts'
@@ -25,7 +25,7 @@ export const salaryPanels: PanelLoader = async ({db}, {ability, actor}, {subject
     href: salaryLinePath(result.id),
     note: result.percent
       ? t('salaryLine.result', {
-          percent: hundredthsText(result.percent),
+          percent: formatHundredthsAsDecimal(result.percent),
           amount: (result.raised ?? 0) + (result.specialPay ?? 0),
         })
       : t('salaryLine.notRaised'),

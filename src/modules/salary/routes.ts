@@ -1,4 +1,4 @@
-import type {DefinePages} from '#web'
+import type {PageRouteRegistrar} from '#web'
 import {amendmentRoutes} from './amendment/amendment.routes.ts'
 import {salaryLineRoutes} from './line/line.routes.ts'
 import {salaryOrderRoutes} from './order/order.routes.ts'
@@ -7,7 +7,7 @@ import {roundListRoutes, roundRoutes} from './round/round.routes.ts'
 import {salaryTableRoutes} from './table/salary-table.routes.ts'
 
 /** Registers the salary pages. The order matters, because the first route that matches a URL is used. */
-export const routes: DefinePages = (router, deps) => {
+export const routes: PageRouteRegistrar = (router, deps) => {
   amendmentRoutes(router, deps)
   roundListRoutes(router, deps)
   salaryTableRoutes(router, deps)

@@ -63,13 +63,13 @@ export {listOpenUnitNames} from './official/person.store.ts'
 export {
   confirmGrant,
   correctGrantEndDate,
-  endGrantsOverRecord,
+  endRecordScopedGrants,
   grantRole,
   grantRoleOverRecord,
   type OfficialPostEnding,
   restoreRevokedGrant,
   revokeGrantsForEndedDuty,
-  secureAccountBeforeRestore,
+  secureAccountBeforeRoleRestore,
 } from './role-grant/role-grant.actions.ts'
 export {buildGrantRows} from './role-grant/role-grant.page.ts'
 export {
@@ -99,7 +99,7 @@ export {listOversightOfficerAccounts, selectUnexpiredMandates} from './second-pe
 export {buildAccountAlert} from './second-person/second-person.ts'
 export {authenticate, createAbilityBuilder, requireSignIn, sessionCookie} from './session/authenticate.ts'
 export {purgeExpiredSessionData} from './session/cleanup.ts'
-export {endAccountSessions, recentlySeenAccounts, wasSeenRecently} from './session/session.store.ts'
+export {endAccountSessions, recentlySeenAccounts, wasSessionUsedRecently} from './session/session.store.ts'
 export {confirmSetupCode, firstRunCode} from './setup/setup.actions.ts'
 export {recordSignIn} from './sign-in/sign-in.actions.ts'
 export {signOn} from './sign-on/index.ts'

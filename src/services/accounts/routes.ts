@@ -1,4 +1,4 @@
-import type {DefinePages} from '#web'
+import type {PageRouteRegistrar} from '#web'
 import {accountRoutes} from './account/account.routes.ts'
 import {newAccountRoutes} from './account/new-account.routes.ts'
 import {ownAccountRoutes} from './account/own-account.routes.ts'
@@ -8,7 +8,7 @@ import {confirmationRoutes} from './second-person/confirmation.routes.ts'
 import {sessionRoutes} from './session/session.routes.ts'
 
 /** All pages of this service, in the order in which paths are matched. */
-export const routes: DefinePages = (router, deps) => {
+export const routes: PageRouteRegistrar = (router, deps) => {
   ownAccountRoutes(router, deps)
   sessionRoutes(router, deps)
   confirmationRoutes(router, deps)

@@ -1,6 +1,6 @@
 import {type Deps, formatTrailActor, recordKinds, translator} from '#core'
 import {readJson} from '#lib'
-import {type DisclosedRow, loadDisclosedNames} from '#services/history'
+import {loadDisclosedNames, type RowWithAccessLevel} from '#services/history'
 import {formatDay, type Lang} from '#thai'
 import {type AlertTable, formatAlert} from './alert.ts'
 
@@ -8,7 +8,7 @@ import {type AlertTable, formatAlert} from './alert.ts'
  * Builds the table rows of alerts. For an alert about a confidential record that the user may not read, only the dates
  * are shown.
  */
-export async function alertRows(deps: Deps, alerts: readonly DisclosedRow<AlertTable>[], lang: Lang) {
+export async function alertRows(deps: Deps, alerts: readonly RowWithAccessLevel<AlertTable>[], lang: Lang) {
   const t = translator(lang)
   const names = await loadDisclosedNames(deps, alerts, lang)
   return alerts.map(({id, access, subject, subjectId, acknowledgedOn: day, ...alert}) => {

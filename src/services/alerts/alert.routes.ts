@@ -1,17 +1,17 @@
 import {canSome, type Deps, withEvents} from '#core'
 import {forbidden, notFound, pluckIds} from '#lib'
 import {
+  buildCheckboxListPage,
+  bulkSelectionFields,
   type Ctx,
-  type DefinePages,
+  checkboxListPageSize,
   formGroup,
+  type PageRouteRegistrar,
   pageHead,
   parseQueryParams,
   readPageOffset,
   requireSelectedRows,
   type ShownForm,
-  tickFields,
-  tickPage,
-  tickPageSize,
   toRowSelection,
   translatorFor,
   validateRowSelection,
@@ -31,7 +31,7 @@ async function alertsPage(ctx: Ctx, deps: Deps, shown: ShownForm) {
   const before = readPageOffset(ctx)
   const all = await listReadableAlerts(deps, caller.ability, {isOpen})
   const own = isOpen ? pluckIds(await alertsToAcknowledge(deps, caller)) : []
-  const rows = await alertRows(deps, all.slice(before, before + tickPageSize + 1), lang)
+  const rows = await alertRows(deps, all.slice(before, before + checkboxListPageSize + 1), lang)
   const tabs = [
     {label: t('alert.open'), href: alertsPath, current: isOpen},
     {label: t('alert.acknowledged'), href: acknowledgedPath, current: !isOpen},
@@ -46,17 +46,17 @@ async function alertsPage(ctx: Ctx, deps: Deps, shown: ShownForm) {
     act: {verb: t('alert.acknowledge'), total: own.length},
   }
   const tickable = rows.map((row) => ({...row, id: own.includes(row.id) ? row.id : null}))
-  return tickPage(place, tickable, before, shown, t)
+  return buildCheckboxListPage(place, tickable, before, shown, t)
 }
 
-export const alertRoutes: DefinePages = (router, deps) => {
+export const alertRoutes: PageRouteRegistrar = (router, deps) => {
   formGroup(router, deps, {messages: 'alert', back: () => alertsPath})('acknowledge', {
     path: alertsPath,
     load({method, state: {caller}}: Ctx) {
       if (!canReadAlerts(caller.ability)) throw notFound()
       if (method === 'POST' && !canSome(caller.ability, 'acknowledge', 'Alert')) throw forbidden()
     },
-    fields: tickFields,
+    fields: bulkSelectionFields,
     view: 'ticks',
     model: (_, shown, ctx) => alertsPage(ctx, deps, shown),
     check: validateRowSelection,

@@ -10,7 +10,7 @@ import {
   type Reader,
   visible,
 } from '#core'
-import {newId, trustedInstantAfterLeap} from '#lib'
+import {getTrustedTimeAfterJump, newId} from '#lib'
 import {applyDisclosureRules} from '#services/history'
 import {type AlertTable, initialOverseerRoles} from './alert.ts'
 
@@ -24,7 +24,7 @@ export const storeAlerts: Listener = {
         causedBy: actor.accountId,
         causedByName: actor.name,
         raisedOn: today,
-        raisedAt: trustedInstantAfterLeap() ?? now,
+        raisedAt: getTrustedTimeAfterJump() ?? now,
       }
       return [{id: newId(), ...about, ...cause, acknowledgedOn: null, acknowledgedByName: null}]
     })

@@ -1,9 +1,9 @@
 // Authenticates a request as the owner of its token, within the token's scope.
 import {awaitWriteOrContinueInBackground, type Deps, nameInTrail, systemActor, transact} from '#core'
 import {forbidden, notFound, Refusal} from '#lib'
-import {buildAccountActor, lacksRequiredFactor, wasSeenRecently} from '#services/accounts'
+import {buildAccountActor, lacksRequiredFactor, wasSessionUsedRecently} from '#services/accounts'
 import {type Ctx, chosenLang, findRoutePattern} from '#web'
-import {revokeTokensLackingFactor} from './token.actions.ts'
+import {revokeTokensMissingRequiredMfa} from './token.actions.ts'
 import {findUsableToken, touchToken} from './token.store.ts'
 import {parseTokenAreas, type TokenTable} from './token.ts'
 import {findRequiredTokenArea, isRouteOpenToTokens, openApiPath} from './token-access.ts'
@@ -19,14 +19,14 @@ export async function authenticateToken(ctx: Ctx, deps: Deps, secret: string): P
   // The second-factor requirement is checked on every request, because a future-dated role or setting takes effect
   // without an event that would revoke the token.
   const lacksFactor = token && (await lacksRequiredFactor(deps.db, token.accountId, today))
-  if (lacksFactor) await transact(deps, {...ctx.state.caller, actor: systemActor}, revokeTokensLackingFactor)
+  if (lacksFactor) await transact(deps, {...ctx.state.caller, actor: systemActor}, revokeTokensMissingRequiredMfa)
   if (!token || lacksFactor) {
     ctx.set('WWW-Authenticate', 'Bearer error="invalid_token"')
     throw new Refusal('unauthenticated', {key: 'token.refused.unknown'})
   }
   const {id, name, accountId, ownerName, lang, officialId, lastUsedAt} = token
   ctx.state.lang = chosenLang(ctx) ?? lang
-  if (lastUsedAt === null || !wasSeenRecently(lastUsedAt, now))
+  if (lastUsedAt === null || !wasSessionUsedRecently(lastUsedAt, now))
     await awaitWriteOrContinueInBackground(
       deps,
       touchToken(deps.db, id, now).catch(() => {}),

@@ -159,8 +159,8 @@ function components() {
     parameters: {lang: {name: 'lang', in: 'query', description: 'The language of words.', schema: {enum: langs}}},
     schemas: {
       Page: {...page, properties: {...page.properties, form: {anyOf: [ref('schemas', 'Form'), {type: 'null'}]}}},
-      Form: toJsonSchema(shapes.form),
-      Sent: toJsonSchema(shapes.submittedForm),
+      Form: toJsonSchema(shapes.apiFormSchema),
+      Sent: toJsonSchema(shapes.submittedFormSchema),
       Refusal: toJsonSchema(shapes.refusal),
     },
     requestBodies: {form: buildRequestBody(ref('schemas', 'Sent'))},

@@ -3,7 +3,7 @@
 import type {Module} from '#core'
 import {once} from '#lib'
 import {allUsersAudience, buildSummaryTask, type ReadTasks} from '#services/tasks'
-import {revokeTokensLackingFactor, revokeTokensOnAccessChange} from './token.actions.ts'
+import {revokeTokensMissingRequiredMfa, revokeTokensOnAccessChange} from './token.actions.ts'
 import {listUnacknowledgedTokens} from './token.store.ts'
 import {apiTokens, tokensPath} from './token.ts'
 import {openApiPath} from './token-access.ts'
@@ -11,13 +11,13 @@ import {openApiPath} from './token-access.ts'
 export {bearerTokenMiddleware} from './bearer.ts'
 export type {ApiListDescription} from './module-api.ts'
 export {
+  anyObjectSchema,
+  apiDateSchema,
   badge,
   buildOptionalPathSchema,
-  day,
   href,
   id,
   nullableText,
-  opaqueObject,
   opaqueObjects,
   pickListFields,
   sortAndCountQueryParams,
@@ -47,7 +47,7 @@ export const api: Module = {
   records: apiTokens.record,
   listeners: [
     {hears: ['Account'], listen: revokeTokensOnAccessChange},
-    {hears: ['RoleGrant', 'Setting'], listen: revokeTokensLackingFactor},
+    {hears: ['RoleGrant', 'Setting'], listen: revokeTokensMissingRequiredMfa},
   ],
   tasks: [{concerns: allUsersAudience, read: tokenTasks}],
 }

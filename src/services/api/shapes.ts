@@ -6,7 +6,7 @@ import type {ApiListDescription} from './module-api.ts'
 export const text = z.string()
 export const nullableText = text.nullable()
 export const id = text.regex(idPattern).describe('The id of the record, a ULID.')
-export const day = text.regex(/^\d{4}-\d\d-\d\d$/).describe('A day of the Gregorian calendar, YYYY-MM-DD.')
+export const apiDateSchema = text.regex(/^\d{4}-\d\d-\d\d$/).describe('A day of the Gregorian calendar, YYYY-MM-DD.')
 export const href = text.describe('The path of its page in this installation.')
 export const year = z.int().describe('A year of the Buddhist Era.')
 export const badge = z
@@ -27,7 +27,7 @@ const field = z.looseObject({
   options: z.array(z.looseObject({value: text, label: text, selected: z.boolean()})),
 })
 
-export const form = z.looseObject({
+export const apiFormSchema = z.looseObject({
   list: z.array(field).describe('The fields as this reader gets them for this record.'),
   submission: nullableText,
   version: z.int().nullable(),
@@ -38,7 +38,7 @@ export const page = z
   .looseObject({title: text, crumbs: z.array(z.looseObject({label: text, href: href.nullable()}))})
   .describe('The view model of a page. Its other fields are not described.')
 
-export const submittedForm = z
+export const submittedFormSchema = z
   .looseObject({
     submission: id.optional().describe('A new ULID. What is sent twice under it takes effect once.'),
     version: z.int().optional().describe('The version of the record that was read; 409 if it has changed since.'),
@@ -53,8 +53,8 @@ export const refusal = z.object({
   }),
 })
 
-export const opaqueObject = z.looseObject({})
-export const opaqueObjects = z.array(opaqueObject)
+export const anyObjectSchema = z.looseObject({})
+export const opaqueObjects = z.array(anyObjectSchema)
 export const buildOptionalPathSchema = (what: string) =>
   href.nullable().describe(`The path of ${what}; null if the reader is not offered it.`)
 
@@ -67,17 +67,17 @@ const listFields = {
   previous: buildOptionalPathSchema('the page before'),
   first: buildOptionalPathSchema('the first page'),
   pages: z.boolean().describe('There are several pages.'),
-  pager: opaqueObject.describe('The links to other pages.'),
+  pager: anyObjectSchema.describe('The links to other pages.'),
   lead: text.describe('What is listed, in a sentence.'),
   sentence: text.describe('What is listed, in a sentence.'),
-  search: opaqueObject.describe('The search box.'),
-  filters: opaqueObject.describe('The form of filters, or the link to it.'),
+  search: anyObjectSchema.describe('The search box.'),
+  filters: anyObjectSchema.describe('The form of filters, or the link to it.'),
   chips: opaqueObjects.describe('The filters in force, each with the path that removes it.'),
   clear: href.describe('The path of the list without filters.'),
   tabs: opaqueObjects.describe('The tabs above the list.'),
-  export: opaqueObject.nullable().describe('Its `href` gives the list as a workbook; null if the list is empty.'),
-  arrangement: opaqueObject.describe('The links that sort and count the list.'),
-  counts: opaqueObject
+  export: anyObjectSchema.nullable().describe('Its `href` gives the list as a workbook; null if the list is empty.'),
+  arrangement: anyObjectSchema.describe('The links that sort and count the list.'),
+  counts: anyObjectSchema
     .nullable()
     .describe('The counts that `countBy` asks for, each with the path of its rows; else null.'),
   add: buildOptionalPathSchema('the form for a new record'),
@@ -99,7 +99,7 @@ export const buildListResponseSchema = ({item, page}: ApiListDescription) =>
     next: href.nullable().describe('The path and query of the next page; null on the last.'),
     ...page,
     crumbs: opaqueObjects.describe('The pages above this one, and itself.'),
-    empty: opaqueObject
+    empty: anyObjectSchema
       .nullable()
       .describe('What the page says if it has no items. It may be set although there are some.'),
   })

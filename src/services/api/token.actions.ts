@@ -81,7 +81,7 @@ export async function revokeTokensOnAccessChange(tx: Tx, events: readonly Record
  * Revokes the tokens of accounts that lack a required second factor, so that a token created with only a password
  * cannot bypass the requirement.
  */
-export async function revokeTokensLackingFactor(tx: Tx): Promise<void> {
+export async function revokeTokensMissingRequiredMfa(tx: Tx): Promise<void> {
   for (const {accountId} of await listActiveTokenOwners(tx.db, tx.today))
     if (await lacksRequiredFactor(tx.db, accountId, tx.today))
       await revokeAccountTokens(tx, accountId, 'ended-for-factor')

@@ -12,11 +12,11 @@ import type {SignatureInput} from './decision.fields.ts'
 import {dropPendingSteps, insertDecisionSteps, updateDecision, updateDecisionStep} from './decision.store.ts'
 import {isIssuedState, listLatestApprovalSteps, loadApprovalKind} from './decision.ts'
 import {assertNoDifferences, listRequestDifferences} from './differences.ts'
-import {moveNumberToArchive} from './memorandum-number.ts'
+import {assignNumberToArchivedMemorandum} from './memorandum-number.ts'
 import {loadOfficeNames} from './office-names.ts'
-import {loadRemarkFilter} from './remarks.ts'
+import {loadApprovalCommentRedactor} from './remarks.ts'
 import {buildSignatureBlockLines, formatOfficePosition} from './signature.ts'
-import {addSigningSnapshotToNamesJson} from './signed-snapshot.ts'
+import {buildSigningSnapshotJson} from './signed-snapshot.ts'
 import type {AuthorisedApprover} from './signing-authority.ts'
 import {advanceToNextStep, buildDecisionEvent, buildDecisionStep} from './steps.ts'
 import type {DecisionStepTable, DecisionTable, StepOutcome} from './tables.ts'
@@ -54,7 +54,7 @@ export async function applySignature(
 ) {
   const kind = await loadApprovalKind(deps.modules, decision.matter)
   const {outcome, words} = input
-  const filter = await loadRemarkFilter({...deps, db: tx.db}, tx.ability, decision)
+  const filter = await loadApprovalCommentRedactor({...deps, db: tx.db}, tx.ability, decision)
   const text = words && filter ? filter.mask(words) : words
   const refuses = outcome === 'return' || endings[outcome] === 'rejected'
   if (!refuses && !signing.onPaper) assertNoDifferences(await listRequestDifferences(deps, tx.db, decision))
@@ -95,7 +95,7 @@ export async function applySignature(
       throw invalidField('returnTo', 'decision.problem.nobodyThere')
     return
   }
-  await updateDecision(tx.db, decision, {names: await addSigningSnapshotToNamesJson(tx, deps, decision, onPaper)})
+  await updateDecision(tx.db, decision, {names: await buildSigningSnapshotJson(tx, deps, decision, onPaper)})
   const office = ended === 'returned' ? null : step.office
   const how = {
     decisionId: decision.id,
@@ -113,7 +113,7 @@ export async function applySignature(
   await kind.ended(tx, decision.subjectId, how, deps)
   if (kind.printed && isIssuedState(ended))
     await archiveIssuedDocument(tx, deps, kind.printed, decision.subjectId, {on: signedOn})
-  await moveNumberToArchive(tx, deps, {...decision, state: ended})
+  await assignNumberToArchivedMemorandum(tx, deps, {...decision, state: ended})
   await closeApprovalRequest(tx, decision, ended, signedOn)
 }
 

@@ -3,16 +3,16 @@
 import type {Ability, Caller, Deps, Office, Reader, Translate, Tx} from '#core'
 import type {Message} from '#lib'
 import type {
+  DocumentAuthorGuard,
   DocumentBlock,
   DocumentBody,
   DocumentCell,
   DocumentNote,
   DocumentTemplate,
   DocumentViewAndModel,
-  RequireAuthor,
   Wording,
 } from '#services/documents'
-import type {DocumentInterests, RecordingContext} from '#services/from-paper'
+import type {DocumentInterestedParties, SignerCheckContext} from '#services/from-paper'
 import {type Day, type Lang, parseTextIntoBlocks} from '#thai'
 import type {Fact} from '#web'
 
@@ -70,7 +70,7 @@ export type RouteStep = {office: Office; kind: 'opinion' | 'signature' | 'decisi
  * An approval route, lowest office first. The last step gives the decision or the final signature. `label` is a message
  * key.
  */
-export type RouteTemplate = {id: string; label: string; steps: RouteStep[]}
+export type ApprovalRouteTemplate = {id: string; label: string; steps: RouteStep[]}
 
 /**
  * The action requested of an approver. The final approver normally decides, but for a report either takes note
@@ -126,7 +126,7 @@ export type ApprovalKind = {
    */
   paperAct?: string
   /** The available approval routes. The first is the default. */
-  routes: [RouteTemplate, ...RouteTemplate[]]
+  routes: [ApprovalRouteTemplate, ...ApprovalRouteTemplate[]]
   href(subjectId: string): string
   /**
    * Builds the request's document from the record's current data. `names` holds the names of people and units as they
@@ -173,7 +173,7 @@ export type ApprovalKind = {
    * Checks that the user may submit the record. If this is defined, such users can edit the document's wording, except
    * while a request is awaiting approval.
    */
-  requireAuthor?: RequireAuthor
+  requireAuthor?: DocumentAuthorGuard
   /**
    * If true, the memorandum is from the head of the request's unit. Otherwise it shows the submitter's own position and
    * unit.
@@ -254,7 +254,7 @@ export type ApprovalKind = {
    */
   concernedUnits?(db: Reader, subjectId: string): Promise<string[]>
   /** Returns who has a personal interest in the request, for the checks on a signature that is recorded from paper. */
-  stake?(typing: RecordingContext, subjectId: string): Promise<DocumentInterests>
+  stake?(typing: SignerCheckContext, subjectId: string): Promise<DocumentInterestedParties>
   /**
    * Updates the record when its approval request ends, for example by marking a plan as approved or returning it to
    * draft.
@@ -283,7 +283,7 @@ export const linesToBlocks = (typed: string | null): DocumentBlock[] =>
     .map((line) => textBlock(line.trim()))
 
 /** Converts entered text to document blocks that start with a bold label. Empty text gives no blocks. */
-export function labelledBlocks(label: string, typed: string | null): DocumentBlock[] {
+export function buildLabelledDocumentBlocks(label: string, typed: string | null): DocumentBlock[] {
   const [first, ...rest] = parseTextIntoBlocks(typed)
   if (!first) return []
   return first.kind === 'text'

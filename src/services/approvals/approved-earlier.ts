@@ -6,8 +6,8 @@ import {conflict} from '#lib'
 import {archiveIssuedDocument, findRegistryNumber, readSignatureLines} from '#services/documents'
 import {
   assertActionDateNotInFuture,
+  commonPaperRecordFields,
   type PaperDocumentDetails,
-  paperFields,
   requiredScansField,
 } from '#services/from-paper'
 import type {Day} from '#thai'
@@ -15,10 +15,10 @@ import {mentionsName} from '#thai'
 import {field} from '#web'
 import {supersedeEarlierRequests} from './amendment.actions.ts'
 import {closeApprovalRequest} from './apply-signature.ts'
-import type {RouteTemplate} from './approval-request.ts'
+import type {ApprovalRouteTemplate} from './approval-request.ts'
 import {listDecisionSteps, listRecordDecisions, updateDecision, updateDecisionStep} from './decision.store.ts'
 import {isIssuedState, loadApprovalKind} from './decision.ts'
-import {loadOfficeNames, withNameAsOf} from './office-names.ts'
+import {loadOfficeNames, withPersonNameOnDate} from './office-names.ts'
 import {listEligibleSigners} from './paper-signers.ts'
 import {buildSignatureBlockLines} from './signature.ts'
 import {registerApprovedOriginal} from './signed-original.ts'
@@ -30,9 +30,9 @@ import type {DecisionStepTable, DecisionTable} from './tables.ts'
  * the approval.
  */
 export const paperApprovalFields = {
-  doneOn: paperFields.doneOn,
-  paperNumber: paperFields.paperNumber,
-  signer: paperFields.signer,
+  doneOn: commonPaperRecordFields.doneOn,
+  paperNumber: commonPaperRecordFields.paperNumber,
+  signer: commonPaperRecordFields.signer,
   signerPost: field.text(200, {label: 'decision.earlier.post', help: 'decision.earlier.postHelp', optional: true}),
   scans: requiredScansField,
 }
@@ -71,7 +71,7 @@ async function findSignerByName(
   {doneOn, signer}: EarlierSignature,
 ) {
   const holders = await listEligibleSigners(deps, tx.db, {office, unitId, matter, amount, proposedBy: null}, doneOn)
-  const asThen = await Array.fromAsync(holders, (each) => withNameAsOf(deps, tx.db, each, doneOn))
+  const asThen = await Array.fromAsync(holders, (each) => withPersonNameOnDate(deps, tx.db, each, doneOn))
   return [...holders, ...asThen].find(({name}) => mentionsName(signer, name))
 }
 
@@ -79,7 +79,7 @@ async function findSignerByName(
 export async function findRouteForSigner(
   tx: Tx,
   deps: Deps,
-  routes: RouteTemplate[],
+  routes: ApprovalRouteTemplate[],
   paper: Omit<Step, 'office'>,
   paperSignature: EarlierSignature,
 ) {

@@ -26,7 +26,7 @@ import {maskRequestReason} from './remarks.ts'
 import {buildApprovalRequest} from './request-wording.ts'
 import {formatOfficePosition} from './signature.ts'
 import {findSigningAuthority} from './signing-authority.ts'
-import {advanceToNextStep, buildDecisionEvent, buildDecisionStep, hasSigner} from './steps.ts'
+import {advanceToNextStep, buildDecisionEvent, buildDecisionStep, stepHasEligibleSigner} from './steps.ts'
 import type {DecisionStepTable, DecisionTable} from './tables.ts'
 
 /**
@@ -119,7 +119,7 @@ export async function submitForApproval(tx: Tx, deps: Deps, proposal: Proposal):
  */
 async function assertDecidable(tx: Tx, deps: Deps, steps: DecisionStepTable[], proposedOn: Day): Promise<void> {
   for (const step of steps.filter(({kind}) => kind !== 'opinion')) {
-    if (await hasSigner(tx, deps, step, proposedOn)) continue
+    if (await stepHasEligibleSigner(tx, deps, step, proposedOn)) continue
     const {office, unitId, matter, amount} = step
     const known = await listEligibleSigners(deps, tx.db, {office, unitId, matter, amount, proposedBy: null}, tx.today)
     if (known.length === 0) continue

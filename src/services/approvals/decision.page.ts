@@ -20,7 +20,7 @@ import {
   parseDecisionContent,
 } from './decision.ts'
 import type {EligibleSigner} from './paper-signers.ts'
-import {getSignedRequestId, isSupersededBySigner, type SignerChangeMarkers} from './signer-changes.ts'
+import {getSignedRequestId, isRecalledForSignerEdits, type SignerChangeMarkers} from './signer-changes.ts'
 import type {AuthorisedApprover} from './signing-authority.ts'
 import type {DecisionStepTable, DecisionTable, StepOutcome} from './tables.ts'
 
@@ -61,7 +61,7 @@ export const decisionStateBadge = (state: DecisionTable['state'], t: Translate) 
  * signed, and the follow-up request that stores the corrected content. Returns null for any other request.
  */
 export function signerChangesBadge(request: SignerChangeMarkers, t: Translate): {tone: Tone; label: string} | null {
-  const isSuperseded = isSupersededBySigner(request)
+  const isSuperseded = isRecalledForSignerEdits(request)
   if (!getSignedRequestId(request)) return isSuperseded ? {tone: 'good', label: t('decision.byHand.signed')} : null
   return isSuperseded
     ? {tone: 'neutral', label: t('decision.byHand.correctedAgain')}
@@ -70,7 +70,8 @@ export function signerChangesBadge(request: SignerChangeMarkers, t: Translate): 
 
 function signerChangesNotice(decision: VisibleDecision, t: Translate) {
   const signedId = getSignedRequestId(decision)
-  if (!signedId) return isSupersededBySigner(decision) ? callout('info', null, t('decision.byHand.signedText')) : null
+  if (!signedId)
+    return isRecalledForSignerEdits(decision) ? callout('info', null, t('decision.byHand.signedText')) : null
   const items = [{text: t('decision.byHand.openSigned'), href: decisionPath(signedId)}]
   return {tone: 'info', title: t('decision.byHand.factsText'), text: null, items}
 }
@@ -143,7 +144,7 @@ const listReturnOptions = (steps: readonly DecisionStepTable[], place: number, t
 const proposer = '0'
 
 /** The form's default: a request is returned to the proposer. */
-export const defaultSignatureValues = {returnTo: proposer}
+export const defaultApprovalFormValues = {returnTo: proposer}
 
 /** Lists the outcomes available at a step as form options, each with help text that explains its effect. */
 function listOutcomeOptions(step: DecisionStepTable, steps: readonly DecisionStepTable[], t: Translate) {
@@ -267,6 +268,6 @@ function signForm(
     capacity: mine.mandate ? t(`decision.signAs.${mine.mandate.kind}`, {position: mine.mandate.position}) : null,
     title: t(`decision.signTitle.${step.kind}`, {post: t(`decision.office.${step.office}`)}),
     go: t(`decision.go.${step.kind}`),
-    form: formModel(definition, formState.values ?? defaultSignatureValues, formState.problems, t),
+    form: formModel(definition, formState.values ?? defaultApprovalFormValues, formState.problems, t),
   }
 }

@@ -4,10 +4,10 @@ import {idPattern, type Message, notFound, pluckIds, Refusal} from '#lib'
 import {listRoutes} from '#services/lists'
 import {
   type Ctx,
-  callerWithSubmission,
   correctionReason,
   field,
   formGroup,
+  getCallerWithSubmissionId,
   parseFields,
   type Routes,
   translatorFor,
@@ -23,16 +23,16 @@ import {type InboxListName, type InboxRow, inboxListNames, inboxListPath, inboxP
 import {countWaitingRequests, listOfficeRequests, listRequestsSignedBy, listWaitingRequests} from './inbox.store.ts'
 import {memorandumNumberRoutes} from './memorandum-number.routes.ts'
 import {paperSignatureRoutes} from './on-paper.routes.ts'
-import {canRecordAnyPaper, listOtherPapersToRecord} from './paper-list.ts'
+import {canRecordAnyPaper, listPaperEntryOptions} from './paper-list.ts'
 import {showRequestPrint} from './print.routes.ts'
 import {correctProposalDay} from './proposal-day.actions.ts'
 import {
   approvalRequestPage,
+  approvalRequestViewPath,
+  buildGuardedApprovalFormOptions,
   canRecallRequest,
   createRequestForms,
-  guardRequestForm,
   loadDecisionFromPath,
-  requestView,
 } from './request-forms.ts'
 
 const requestPathPattern = `${decisionsPath}/:id`
@@ -47,7 +47,7 @@ export function decisionRoutes(router: Routes, deps: Deps): void {
     postTo: `${requestPathPattern}/signature`,
     load: async (ctx) => ({decision: await loadDecisionFromPath(ctx, deps)}),
     fields: signatureFields,
-    view: requestView,
+    view: approvalRequestViewPath,
     model: ({decision}, {state}, ctx) => approvalRequestPage(ctx, deps, decision, state),
     run: (tx, {decision}, input, {version}) => signApprovalRequest(tx, deps, decision.id, {...input, version}),
     flash: 'decision.said.signed',
@@ -59,7 +59,7 @@ export function decisionRoutes(router: Routes, deps: Deps): void {
     return {decision, allowed: canRecallRequest(decision)}
   }
   form('date', {
-    ...guardRequestForm(deps),
+    ...buildGuardedApprovalFormOptions(deps),
     path: `${requestPathPattern}/date`,
     load: loadOwnOpenRequest,
     fields: {proposedOn: field.actDay({label: 'decision.date.field'}), reason: correctionReason},
@@ -67,7 +67,7 @@ export function decisionRoutes(router: Routes, deps: Deps): void {
     run: (tx, {decision}, input, {version}) => correctProposalDay(tx, deps, decision.id, {...input, version}),
   })
   form('recall', {
-    ...guardRequestForm(deps),
+    ...buildGuardedApprovalFormOptions(deps),
     path: `${requestPathPattern}/recall`,
     load: loadOwnOpenRequest,
     fields: {reason: field.textarea(2000, {label: 'decision.recall.reason'})},
@@ -81,7 +81,7 @@ export function decisionRoutes(router: Routes, deps: Deps): void {
     redirect: (location) => location,
   })
   form('amendment', {
-    ...guardRequestForm(deps),
+    ...buildGuardedApprovalFormOptions(deps),
     path: `${requestPathPattern}/amendment`,
     async load(ctx: Ctx) {
       const decision = await loadDecisionFromPath(ctx, deps)
@@ -123,7 +123,7 @@ async function loadList(ctx: Ctx, deps: Deps, name: InboxListName) {
   const t = translatorFor(ctx)
   return {
     ...inboxPage({name, rows, read, kinds, after, counted}, caller, t),
-    otherPapers: name === 'paper' ? await listOtherPapersToRecord(deps, caller, t) : null,
+    otherPapers: name === 'paper' ? await listPaperEntryOptions(deps, caller, t) : null,
   }
 }
 
@@ -151,7 +151,7 @@ async function signMany(ctx: Ctx, deps: Deps, ticked: string[]): Promise<Message
   const {caller} = ctx.state
   const ids = ticked.filter((id) => idPattern.test(id))
   if (ids.length === 0) return {key: 'decision.said.noneChosen'}
-  await transact(deps, callerWithSubmission(ctx), async () => decisionsPath)
+  await transact(deps, getCallerWithSubmissionId(ctx), async () => decisionsPath)
   const read = await filterReadDecisionIds(deps.db, caller.actor.accountId ?? '', ids)
   const results = await Array.fromAsync(
     ids.filter((id) => read.has(id)),

@@ -205,7 +205,7 @@ export const dropPendingSteps = (db: Writer, decisionId: string) =>
  * Deletes the approval steps of all rounds after this step's round. A new round starts each time a request is sent back
  * to an earlier approver.
  */
-export const deleteLaterRounds = (db: Writer, {decisionId, round}: DecisionStepTable) =>
+export const deleteLaterApprovalRounds = (db: Writer, {decisionId, round}: DecisionStepTable) =>
   db.deleteFrom('decisionStep').where('decisionId', '=', decisionId).where('round', '>', round).execute()
 
 export async function findOpenAccountIdByOfficial(db: Reader, officialId: string): Promise<string | null> {
@@ -235,7 +235,7 @@ export async function filterReadDecisionIds(
   return new Set(read.map(({decisionId}) => decisionId))
 }
 
-export async function decisionTitles(db: Reader, ids: string[]): Promise<Map<string, string>> {
+export async function loadDecisionTitles(db: Reader, ids: string[]): Promise<Map<string, string>> {
   const rows = await db.selectFrom('decision').select(['id', 'title']).where('id', 'in', ids).execute()
   return new Map(rows.map(({id, title}) => [id, title]))
 }

@@ -3,7 +3,7 @@
 import {createHash} from 'node:crypto'
 import {z} from 'zod'
 import type {Module} from '#core'
-import {frozenJsonReader} from '#lib'
+import {createImmutableJsonReader} from '#lib'
 import {readDocumentBody} from '#services/documents'
 import type {
   ApprovalKind,
@@ -22,7 +22,7 @@ export const signatureFolderPath = `${decisionsPath}/folder`
  * The maximum number of approval requests that can be signed on paper as one batch (a signature folder). The limit
  * exists because each request stores its own copy of the scan, all in one transaction.
  */
-export const maxRequestsInFolder = 20
+export const maxRequestsPerSigningBatch = 20
 
 const outcomes = {
   opinion: ['agree', 'disagree', 'return'],
@@ -107,7 +107,7 @@ export const issuedDecisionStates = ['approved', 'noted', 'ordered'] as const
 
 /** The names that people and units had when the request was proposed. */
 export const parseNamesAtSubmission = ({names}: Pick<DecisionTable, 'names'>): ApprovalRequest['names'] =>
-  names === null ? undefined : readFrozenNames(names)
+  names === null ? undefined : parseRequestNamesSnapshot(names)
 
 /** The step at which a request waits, if it is still open. */
 export const currentStep = (steps: readonly DecisionStepTable[]): DecisionStepTable | undefined =>
@@ -132,13 +132,13 @@ export function listLatestApprovalSteps<S extends Pick<DecisionStepTable, 'place
  * Parses the JSON snapshot that is stored with an approval request: the names of people and units, and some other
  * texts, as they were at submission.
  */
-export const readFrozenNames = frozenJsonReader('frozen names', z.record(z.string(), z.string()))
+export const parseRequestNamesSnapshot = createImmutableJsonReader('frozen names', z.record(z.string(), z.string()))
 
 /**
  * Parses the stored list of differences between a document signed on paper and Mukda's data at the time when the
  * signature was entered.
  */
-export const parseSignedDocumentDifferences = frozenJsonReader(
+export const parseSignedDocumentDifferences = createImmutableJsonReader(
   'signed differences',
   z.array(z.object({key: z.string(), values: z.record(z.string(), z.union([z.string(), z.number()])).optional()})),
 )

@@ -74,7 +74,7 @@ export function diffDocumentLines(frozen: TitledDocument, now: TitledDocument): 
  * Returns the lines of `parts` that the frozen document does not contain, ignoring layout. Use this when only parts of
  * a document are compared.
  */
-export function findMissingLines(frozen: DocumentBody, parts: DocumentBlock[]): Message[] {
+export function findLinesMissingFromDocument(frozen: DocumentBody, parts: DocumentBlock[]): Message[] {
   const unspaced = (text: string) => text.replace(/\s/g, '')
   const whole = unspaced(frozen.blocks.flatMap(blockToPlainLines).join(''))
   const tables = frozen.blocks.filter((block) => block.kind === 'table')
@@ -152,8 +152,11 @@ export function assertNoDifferences(differences: readonly Message[]): void {
  * Whether the user may see a request's differences. They quote the records, so the user must be allowed to read the
  * request unredacted.
  */
-export const canSeeDifferences = async (deps: Deps, ability: Ability, decision: VisibleDecision): Promise<boolean> =>
-  decision.readable && !(await loadRedactedContent(deps, ability, decision))
+export const canSeeApprovalRequestDifferences = async (
+  deps: Deps,
+  ability: Ability,
+  decision: VisibleDecision,
+): Promise<boolean> => decision.readable && !(await loadRedactedContent(deps, ability, decision))
 
 export const maxDifferences = 40
 

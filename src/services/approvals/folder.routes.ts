@@ -4,10 +4,10 @@ import {approverOffices, type Deps, type Tx} from '#core'
 import {idPattern, invalid, type Problem, Refusal} from '#lib'
 import {showCombinedDocuments} from '#services/documents'
 import {type Ctx, field, formGroup, type Input, type Routes, redirectAfterChange, rowField, translatorFor} from '#web'
-import {buildFieldError, optionalTickedValues} from '#web/fields'
+import {buildFieldError, optionalCheckboxValuesSchema} from '#web/fields'
 import type {VisibleDecision} from './decision.page.ts'
 import {decisionById, findVisibleDecision, listDecisionSteps} from './decision.store.ts'
-import {listStepOutcomes, maxRequestsInFolder, signatureFolderPath} from './decision.ts'
+import {listStepOutcomes, maxRequestsPerSigningBatch, signatureFolderPath} from './decision.ts'
 import {listRequestDifferences} from './differences.ts'
 import {inboxListPath} from './inbox.page.ts'
 import {loadOfficeNames} from './office-names.ts'
@@ -18,7 +18,7 @@ import {
   listRecordableSteps,
   optionalSignatureFields,
   pickFormFields,
-  type RecordableStep,
+  type StepOpenForPaperSignature,
   scanField,
   signerWidgets,
 } from './paper-form.ts'
@@ -32,7 +32,7 @@ const buildOfficeRows = (keys: readonly string[]) => field.rows({keys, fieldsOf:
 const fields = {
   papers: field.custom(
     {kind: 'checkboxes', label: 'decision.folder.papers', help: 'decision.folder.papersHelp'},
-    optionalTickedValues(),
+    optionalCheckboxValuesSchema(),
   ),
   offices: buildOfficeRows([]),
   scan: field.file({...scanField, help: 'decision.folder.scanHelp'}),
@@ -48,7 +48,7 @@ const signerGroupKey = ({office, unitId}: DecisionStepTable): string => (office 
  */
 const checkboxValue = ({id, version}: VisibleDecision): string => `${id}.${version}`
 
-type FolderRequest = {decision: VisibleDecision; stops: RecordableStep[]}
+type FolderRequest = {decision: VisibleDecision; stops: StepOpenForPaperSignature[]}
 
 export function signatureFolderRoutes(router: Routes, deps: Deps): void {
   router.get(`${signatureFolderPath}/print`, (ctx) => printFolder(ctx, deps))
@@ -71,7 +71,9 @@ export function signatureFolderRoutes(router: Routes, deps: Deps): void {
       papers: papers.map(({decision}) => checkboxValue(decision)),
       ...Object.fromEntries(offices.map(({key, able}) => [rowField('signer', key), defaultSignerOption(able)])),
     }),
-    lead: ({left}, t) => ({more: left > 0 ? t('decision.folder.left', {count: left, most: maxRequestsInFolder}) : ''}),
+    lead: ({left}, t) => ({
+      more: left > 0 ? t('decision.folder.left', {count: left, most: maxRequestsPerSigningBatch}) : '',
+    }),
     view: 'approvals/paper/record',
     model: async ({papers, offices}, {form, page}, ctx) => ({
       ...(await page()),
@@ -93,7 +95,7 @@ async function loadSelectedRequests(ctx: Ctx, deps: Deps) {
   const ticked = [(ctx.method === 'POST' ? ctx.state.body.papers : ctx.query.papers) ?? []].flat()
   const ids = [...new Set(ticked.map((each) => String(each).split('.')[0] ?? ''))].filter((id) => idPattern.test(id))
   const requests: VisibleDecision[] = []
-  for (const id of ids.slice(0, maxRequestsInFolder)) {
+  for (const id of ids.slice(0, maxRequestsPerSigningBatch)) {
     const known = await findVisibleDecision(deps.db, ctx.state.caller.ability, id)
     if (known?.state === 'open' && !(await isSecretRequest(deps, known))) requests.push(known)
   }
@@ -116,7 +118,7 @@ async function loadFolder(ctx: Ctx, deps: Deps) {
     .flatMap(({stops}) => stops)
     .sort((one, other) => approverOffices.indexOf(one.step.office) - approverOffices.indexOf(other.step.office))
   const offices = [...Map.groupBy(lowestFirst, ({step}) => signerGroupKey(step))].map(async ([key, stops]) => {
-    const {step} = stops[0] as RecordableStep
+    const {step} = stops[0] as StepOpenForPaperSignature
     const able = [...new Map(stops.flatMap((stop) => stop.able).map((each) => [each.id, each])).values()]
     return {key, step, able, post: formatOfficePosition(step.office, await loadOfficeNames(deps, deps.db, step.unitId))}
   })
@@ -159,7 +161,9 @@ async function recordFolder(tx: Tx, deps: Deps, papers: FolderRequest[], input: 
     }
     try {
       if (pens.size === 0)
-        throw invalid([buildFieldError(fieldOf('signedOn', (stops[0] as RecordableStep).step), 'form.required')])
+        throw invalid([
+          buildFieldError(fieldOf('signedOn', (stops[0] as StepOpenForPaperSignature).step), 'form.required'),
+        ])
       await recordPaperSignatures(tx, deps, decision.id, {
         version: decision.version,
         pens,
@@ -191,7 +195,7 @@ async function printFolder(ctx: Ctx, deps: Deps): Promise<void> {
     papers: readable.map(({title}) => title),
   }
   const left = {
-    text: t('decision.folder.left', {count: asked - readable.length, most: maxRequestsInFolder}),
+    text: t('decision.folder.left', {count: asked - readable.length, most: maxRequestsPerSigningBatch}),
     href: null,
   }
   const sheets = await Promise.all(readable.map((each) => buildRequestSheets(ctx, deps, each)))

@@ -35,7 +35,7 @@ export async function buildSignatureBriefing({db, modules}: Deps, {ability}: Cal
 
 const maxOverviewRows = 3
 
-export const overview: NonNullable<Module['overview']> = async (deps, {ability, t}, caller) => {
+export const pendingSignatureOverviewCards: NonNullable<Module['overview']> = async (deps, {ability, t}, caller) => {
   if (!canSome(ability, 'decide', 'DecisionStep')) return []
   const translateMessage = ({key, values}: Message) => t(key, values)
   return (await buildSignatureBriefing(deps, caller)).map(({count, href, lines}) =>

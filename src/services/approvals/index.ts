@@ -3,7 +3,7 @@ import {canSome, type Module} from '#core'
 import {allUsersAudience} from '#services/tasks'
 import {abilities} from './abilities.ts'
 import {decisionsPath} from './decision.ts'
-import {buildSignatureBriefing, overview} from './inbox.briefing.ts'
+import {buildSignatureBriefing, pendingSignatureOverviewCards} from './inbox.briefing.ts'
 import {inboxListPath} from './inbox.page.ts'
 import {amendmentTasks, inboxTasks} from './inbox.tasks.ts'
 import {canRecordAnyPaper} from './paper-list.ts'
@@ -17,17 +17,17 @@ export {
   type ApprovalKind,
   type ApprovalRequest,
   type ApprovalResult,
+  type ApprovalRouteTemplate,
   type ApprovalRouting,
   appendAmendmentNumberToTitle,
+  buildLabelledDocumentBlocks,
   createSubmittedNameLookup,
   type DocumentBlock,
   type DocumentBody,
   documentCell,
   headingBlock,
-  labelledBlocks,
   linesToBlocks,
   numericCell,
-  type RouteTemplate,
   textBlock,
   toBlockViews,
   toDocumentView,
@@ -66,7 +66,7 @@ export {
   assertNoDifferences,
   diffDocumentLines,
   differencesNotice,
-  findMissingLines,
+  findLinesMissingFromDocument,
   listRequestDifferences,
 } from './differences.ts'
 export {buildSignatureBriefing} from './inbox.briefing.ts'
@@ -81,14 +81,14 @@ export {
 } from './office-authority.ts'
 export {loadLetterhead, loadOfficeNames} from './office-names.ts'
 export {recordCurrentStepFromPaper} from './on-paper.actions.ts'
-export {authoredRequestsCondition, requestRecordInCondition} from './own-requests.store.ts'
+export {authoredRequestsCondition, buildRequestRecordIdFilter} from './own-requests.store.ts'
 export {definePaperEntryFormLink} from './paper-list.ts'
 export {listEligibleSigners, type OfficeHolder, type OfficeHolderQuery} from './paper-signers.ts'
 export {buildMemorandumModel} from './print.page.ts'
 export {resolveProposalDate} from './proposal-day.ts'
 export {buildProposalForm, proposedOnField} from './proposal-form.ts'
 export {buildApprovalRequest, requestDocumentName} from './request-wording.ts'
-export {findFormToCorrectSignature, findRequestForm, findSignatureForm} from './resolving-forms.ts'
+export {findFormToAdvanceApproval, findFormToCorrectSignature, findPendingSignatureForm} from './resolving-forms.ts'
 export {buildSignatureBlockLines, formatOfficePosition, formatSignerNameLine, type OfficeNames} from './signature.ts'
 export {correctSignedDay, findPaperApprovalStep} from './signed-day.actions.ts'
 export {listPartySignatures, type PartySignature} from './signed-sides.ts'
@@ -107,7 +107,7 @@ export {addYearlyProposalForms} from './yearly-document.routes.ts'
 export {
   describeDocumentRequests,
   findPaperApproval,
-  readDocumentRequests,
+  readDocumentApprovalRequests,
   validateAmendmentDay,
   validateAmendmentReason,
   type YearlyProposal,
@@ -121,14 +121,14 @@ export const approvals: Module = {
   records,
   editableDocuments: listEditableRequestDocuments,
   signedScans: listSignedScanUrls,
-  responsibilities: async () => (await import('./responsibilities.ts')).responsibilities,
+  responsibilities: async () => (await import('./responsibilities.ts')).approvalResponsibilities,
   paperActs: {'request-signed': async () => (await import('./paper-signature.ts')).requestSignedOnPaperHandler},
   tasks: [
     {concerns: allUsersAudience, read: inboxTasks},
     {concerns: allUsersAudience, read: amendmentTasks},
   ],
   briefing: buildSignatureBriefing,
-  overview,
+  overview: pendingSignatureOverviewCards,
   nav: [
     {
       label: 'decision.nav',

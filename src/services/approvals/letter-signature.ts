@@ -2,7 +2,7 @@
 import type {Deps, Office, Reader} from '#core'
 import {findHistoricalActor} from '#services/accounts'
 import {type Day, isSameName} from '#thai'
-import {loadOfficeNames, withNameAsOf} from './office-names.ts'
+import {loadOfficeNames, withPersonNameOnDate} from './office-names.ts'
 import {listEligibleSigners} from './paper-signers.ts'
 import {blankNameLine, buildSignatureBlockLines, formatOfficePosition} from './signature.ts'
 import {pickLikelySigner} from './signers.ts'
@@ -30,7 +30,7 @@ export async function findDelegatedLetterSignature(deps: Deps, db: Reader, offic
       .filter((each) => each.kind === 'delegated' && each.office === 'governor')
       .find(({agencyIds, matters}) => agencyIds.includes(unitId) && (matters?.includes(matter) ?? true))
     if (!mandate) continue
-    const {name} = await withNameAsOf(deps, db, holder, day)
+    const {name} = await withPersonNameOnDate(deps, db, holder, day)
     return {
       signerName: name,
       signature: buildSignatureBlockLines(name, 'governor', mandate, await loadOfficeNames(deps, db, unitId)),
@@ -46,7 +46,7 @@ export async function loadLetterSignatureBlock(deps: Deps, db: Reader, letter: L
   const names = await loadOfficeNames(deps, db, letter.unitId)
   const signer = pickLikelySigner(await listLetterSigners(deps, db, 'governor', letter))
   if (!signer) return {signerName: null, signature: [blankNameLine, formatOfficePosition('governor', names)]}
-  const {name} = await withNameAsOf(deps, db, signer, letter.day)
+  const {name} = await withPersonNameOnDate(deps, db, signer, letter.day)
   return {signerName: name, signature: buildSignatureBlockLines(name, 'governor', signer.mandate, names)}
 }
 
@@ -63,7 +63,10 @@ export async function findSignerTitleLines(
 ) {
   for (const office of new Set(offices))
     for (const holder of await listLetterSigners(deps, db, office, letter)) {
-      if (!isSameName(holder.name, name) && !isSameName((await withNameAsOf(deps, db, holder, letter.day)).name, name))
+      if (
+        !isSameName(holder.name, name) &&
+        !isSameName((await withPersonNameOnDate(deps, db, holder, letter.day)).name, name)
+      )
         continue
       const names = await loadOfficeNames(deps, db, letter.unitId, letter.day)
       return buildSignatureBlockLines(name, office, holder.mandate, names).slice(1)

@@ -81,7 +81,7 @@ export async function redateMemorandumNumber(
 }
 
 /** Gives a memorandum that has just been archived the number that was recorded while its request was open. */
-export async function moveNumberToArchive(tx: Tx, deps: Deps, decision: DecisionTable): Promise<void> {
+export async function assignNumberToArchivedMemorandum(tx: Tx, deps: Deps, decision: DecisionTable): Promise<void> {
   const letter = (await findSignedOriginal(tx.db, decision.id))?.letter
   if (!letter) return
   const {ownerId} = await findNumberOwner(deps, tx.db, decision)

@@ -4,16 +4,16 @@
 import {asUntypedDatabase, type Office, type TableName} from '#core'
 import type {
   AuthorisedSigner,
-  DocumentInterests,
+  DocumentInterestedParties,
   PaperEntryTarget,
-  RecordingContext,
+  SignerCheckContext,
   SigningPolicy,
 } from '#services/from-paper'
 import {addYears} from '#thai'
 import {type DocumentBody, toDocumentView} from './approval-request.ts'
 import {loadApprovalKind} from './decision.ts'
 import {listEligibleSigners} from './paper-signers.ts'
-import type {ConcernedUnits} from './signing-authority.ts'
+import type {AffectedUnitIds} from './signing-authority.ts'
 
 /**
  * Describes a document whose authorised signers are wanted. A delegate counts as authorised only if the delegation
@@ -24,7 +24,7 @@ type AuthorityQuery = {
   unitId: string | null
   matter: string
   amount?: number | null
-  concernedUnits?: ConcernedUnits
+  concernedUnits?: AffectedUnitIds
 }
 
 /**
@@ -32,7 +32,7 @@ type AuthorityQuery = {
  * or delegation.
  */
 export const buildSigningPolicyForOffices = (
-  typing: RecordingContext,
+  typing: SignerCheckContext,
   {offices, unitId, matter, amount = null, concernedUnits}: AuthorityQuery,
 ): SigningPolicy => ({
   agencyId: (offices.includes('unit-head') && unitId) || undefined,
@@ -48,7 +48,7 @@ export const buildSigningPolicyForOffices = (
 
 /** Builds the signing authority of a unit's head, followed by the higher offices in `above`. */
 export async function loadUnitHeadSigningPolicy(
-  typing: RecordingContext,
+  typing: SignerCheckContext,
   unitId: string,
   matter: string,
   above: Office[] = [],
@@ -75,7 +75,7 @@ export const documentWithAttachments = (document: DocumentBody) =>
  */
 export const createApprovalSigningPolicyLoader =
   (matter: string) =>
-  async (typing: RecordingContext, {subjectId, unitId}: PaperEntryTarget): Promise<SigningPolicy> => {
+  async (typing: SignerCheckContext, {subjectId, unitId}: PaperEntryTarget): Promise<SigningPolicy> => {
     const kind = await loadApprovalKind(typing.modules, matter)
     const offices = kind.routes.flatMap(({steps}) => steps.at(-1)?.office ?? [])
     const drawn = await kind.draw(typing.db, subjectId, undefined, true)
@@ -97,7 +97,7 @@ export const createApprovalSigningPolicyLoader =
  */
 export const assessDutyWaiverConflictOfInterest = async ({
   actor: {grants},
-}: RecordingContext): Promise<DocumentInterests> => ({
+}: SignerCheckContext): Promise<DocumentInterestedParties> => ({
   isOwnMatter: grants.length === 0 || grants.some(({role}) => role !== 'front-office'),
 })
 
@@ -107,10 +107,10 @@ export const assessDutyWaiverConflictOfInterest = async ({
  * withdrawing one, which could have the same effect.
  */
 export const assessPlanApprovalConflictOfInterest = async (
-  typing: RecordingContext,
+  typing: SignerCheckContext,
   plan: Plan,
   isAmendment: boolean,
-): Promise<DocumentInterests> =>
+): Promise<DocumentInterestedParties> =>
   isAmendment || (await hadSignatureWithdrawn(typing, plan)) ? assessDutyWaiverConflictOfInterest(typing) : {}
 
 type Plan = {subject: string; table: TableName; id: string}
@@ -119,7 +119,7 @@ type Plan = {subject: string; table: TableName; id: string}
  * Whether a signature recorded from paper was withdrawn from this plan, or within the past year from a deleted plan
  * that this plan may replace.
  */
-async function hadSignatureWithdrawn({db, clock}: RecordingContext, {subject, table, id}: Plan): Promise<boolean> {
+async function hadSignatureWithdrawn({db, clock}: SignerCheckContext, {subject, table, id}: Plan): Promise<boolean> {
   const withdrawn = await db
     .selectFrom('paperRecord as entry')
     .leftJoin('decision', 'decision.id', 'entry.subjectId')

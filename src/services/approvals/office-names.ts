@@ -97,7 +97,7 @@ export async function loadNamesAsOf(
 }
 
 /** Returns the person with the name that they had on a date. */
-export async function withNameAsOf<Person extends {name: string; officialId?: string | null}>(
+export async function withPersonNameOnDate<Person extends {name: string; officialId?: string | null}>(
   deps: Pick<Deps, 'modules'>,
   db: Reader,
   person: Person,

@@ -6,7 +6,7 @@ import type {OriginalRegistration} from '#services/documents'
 import {storeFile} from '#services/files'
 import {
   buildRecordingContext,
-  type DocumentInterests,
+  type DocumentInterestedParties,
   findSignerConflict,
   hasInterestInDocument,
   identifySigner,
@@ -23,7 +23,7 @@ import {type SignatureInput, validateSignatureInput} from './decision.fields.ts'
 import {findVisibleDecision, listDecisionSteps, lockDecision} from './decision.store.ts'
 import {currentStep, isIssuedState, listLatestApprovalSteps, loadApprovalKind} from './decision.ts'
 import {readMemorandumNumber} from './memorandum-number.ts'
-import {withNameAsOf} from './office-names.ts'
+import {withPersonNameOnDate} from './office-names.ts'
 import {
   buildApprovalStepSigningPolicy,
   loadRequestConflictsOfInterest,
@@ -61,7 +61,7 @@ type SignedPrintout = {
    * Set if one form both creates the request and enters its paper signatures. A second person later compares the entry
    * with the scan: `about` is the record to which that check belongs, and `facts` are the values to compare.
    */
-  comparison?: Pick<DocumentInterests, 'about' | 'facts'>
+  comparison?: Pick<DocumentInterestedParties, 'about' | 'facts'>
   fieldOf(part: string, step: DecisionStepTable): string
 }
 
@@ -139,7 +139,12 @@ export async function recordCurrentStepFromPaper(
   })
 }
 
-type SignedSteps = {decision: DecisionTable; stake: DocumentInterests; signed: DecisionStepTable[]; earliest: Day}
+type SignedSteps = {
+  decision: DecisionTable
+  stake: DocumentInterestedParties
+  signed: DecisionStepTable[]
+  earliest: Day
+}
 
 async function validateSignatures(
   tx: Tx,
@@ -164,7 +169,7 @@ async function validateSignatures(
     const signer =
       pen.signer === unlistedSignerOption
         ? buildUnlistedSigner(pen)
-        : listed && (await withNameAsOf(deps, tx.db, listed, day))
+        : listed && (await withPersonNameOnDate(deps, tx.db, listed, day))
     if (!signer) wrong('signer', pen.signer === null ? 'noSigner' : 'notEntitled')
     else signatures.push({step, pen, signer})
     const power = buildApprovalStepSigningPolicy(buildRecordingContext(tx, deps), step, stake)

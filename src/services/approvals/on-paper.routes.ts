@@ -1,12 +1,12 @@
 // The forms for signatures on paper: recording them, adding a scan, and taking back what was recorded wrongly.
 import {can, type Deps} from '#core'
 import {conflict, forbidden} from '#lib'
-import {listDuplicateRegistryNumberQuestions, takesRegistryNumber} from '#services/documents'
+import {canEnterRegistryNumber, listDuplicateRegistryNumberQuestions} from '#services/documents'
 import {listFileViewsForUser} from '#services/files'
-import {buildScanOptions, wrongScansField} from '#services/from-paper'
+import {buildScanOptions, mistakenlyAttachedScansField} from '#services/from-paper'
 import {type Ctx, correctionReason, field, rowField, translatorFor} from '#web'
 import {buildFieldError} from '#web/fields'
-import {defaultSignatureValues, signatureWidgets} from './decision.page.ts'
+import {defaultApprovalFormValues, signatureWidgets} from './decision.page.ts'
 import {listDecisionSteps} from './decision.store.ts'
 import {decisionPath, listLatestApprovalSteps, loadApprovalKinds} from './decision.ts'
 import {readMemorandumNumber} from './memorandum-number.ts'
@@ -18,11 +18,16 @@ import {
   listRecordableSteps,
   paperSignatureFields,
   pickFormFields,
-  type RecordableStep,
+  type StepOpenForPaperSignature,
   scanField,
   signerWidgets,
 } from './paper-form.ts'
-import {guardRequestForm, loadDecisionFromPath, type RequestForms, requestView} from './request-forms.ts'
+import {
+  approvalRequestViewPath,
+  buildGuardedApprovalFormOptions,
+  loadDecisionFromPath,
+  type RequestForms,
+} from './request-forms.ts'
 import {buildRequestDifferencesNotice} from './request-warnings.ts'
 import {listWithdrawableSignatures, withdrawStepSignature} from './signature-withdrawal.actions.ts'
 import type {DecisionStepTable} from './tables.ts'
@@ -33,11 +38,11 @@ const requestPathPattern = decisionPath(':id')
  * Returns a function that builds the form field names for one approver's signature. The current approver uses plain
  * names such as `outcome`. Later approvers get their step number as a suffix, such as `outcome-2`.
  */
-const stepFieldNamer = (stops: readonly RecordableStep[], step: DecisionStepTable) => (part: string) =>
+const stepFieldNamer = (stops: readonly StepOpenForPaperSignature[], step: DecisionStepTable) => (part: string) =>
   step.place === stops[0]?.step.place ? part : rowField(part, step.place)
 
 export function paperSignatureRoutes(form: RequestForms, deps: Deps): void {
-  const guarded = guardRequestForm(deps)
+  const guarded = buildGuardedApprovalFormOptions(deps)
   async function load(ctx: Ctx) {
     const decision = await loadDecisionFromPath(ctx, deps)
     return {decision, steps: await listDecisionSteps(deps.db, decision.id), ability: ctx.state.caller.ability}
@@ -53,7 +58,7 @@ export function paperSignatureRoutes(form: RequestForms, deps: Deps): void {
       const printed = reachesLastStep
         ? (await loadApprovalKinds(deps.modules)).get(decision.matter)?.printed
         : undefined
-      const takesNumber = printed && (await takesRegistryNumber(deps, deps.db, printed, decision.subjectId))
+      const takesNumber = printed && (await canEnterRegistryNumber(deps, deps.db, printed, decision.subjectId))
       return {decision, steps, stops, needsScan, printed, takesNumber, allowed: stops.length > 0}
     },
     fields: paperSignatureFields,
@@ -82,12 +87,12 @@ export function paperSignatureRoutes(form: RequestForms, deps: Deps): void {
     },
     values: ({stops}) =>
       Object.assign(
-        {...defaultSignatureValues},
+        {...defaultApprovalFormValues},
         ...stops.map(({step, able}) => ({
           [stepFieldNamer(stops, step)('signer')]: defaultSignerOption(able),
         })),
       ),
-    view: ({allowed}) => (allowed ? 'approvals/paper/record' : requestView),
+    view: ({allowed}) => (allowed ? 'approvals/paper/record' : approvalRequestViewPath),
     async model(record, shown, ctx) {
       const {stops} = record
       const t = translatorFor(ctx)
@@ -122,7 +127,7 @@ export function paperSignatureRoutes(form: RequestForms, deps: Deps): void {
     async run(tx, {decision, stops}, {later, scan, letter, signerChanges, ...first}, {version}) {
       const pens = new Map<number, PaperSignatureInput>(stops[0] && [[stops[0].step.place, first]])
       for (const {key, signedOn, outcome, ...rest} of later)
-        if (signedOn && outcome) pens.set(Number(key), {...rest, ...defaultSignatureValues, signedOn, outcome})
+        if (signedOn && outcome) pens.set(Number(key), {...rest, ...defaultApprovalFormValues, signedOn, outcome})
       await recordPaperSignatures(tx, deps, decision.id, {
         version,
         pens,
@@ -143,7 +148,7 @@ export function paperSignatureRoutes(form: RequestForms, deps: Deps): void {
     },
     fields: {
       scan: field.file(scanField),
-      wrongScans: wrongScansField,
+      wrongScans: mistakenlyAttachedScansField,
       reason: field.textarea(2000, {...correctionReason.widget, optional: true}),
     },
     async widgets({decision}, t, ctx) {

@@ -47,4 +47,5 @@ export function ownRequestsCondition(db: Reader, ability: Ability, subjects?: re
 }
 
 /** Builds the SQL condition that a request's record is among `ids`, for use in `RecordKind.ownRequests`. */
-export const requestRecordInCondition = (ids: Expression<unknown>) => subqueryHasId(ids, sql.ref('decision.subjectId'))
+export const buildRequestRecordIdFilter = (ids: Expression<unknown>) =>
+  subqueryHasId(ids, sql.ref('decision.subjectId'))

@@ -11,7 +11,7 @@ import {signatureFields} from './decision.fields.ts'
 import {listPreviousSignerNames} from './decision.store.ts'
 import {allStepOutcomes, currentStep, listLatestApprovalSteps} from './decision.ts'
 import {canRecordPaperSignature, unlistedSignerOption} from './on-paper.actions.ts'
-import {type EligibleSigner, listEligibleSignersSinceArrival} from './paper-signers.ts'
+import {type EligibleSigner, listSignersSinceStepBegan} from './paper-signers.ts'
 import type {DecisionStepTable, DecisionTable} from './tables.ts'
 
 export const scanField = {
@@ -78,7 +78,7 @@ export const paperSignatureFields = {
  * An approval step whose paper signature the user can enter now. `able` lists everyone who was authorised to sign that
  * step at any time since the request reached its current approver.
  */
-export type RecordableStep = {step: DecisionStepTable; able: EligibleSigner[]}
+export type StepOpenForPaperSignature = {step: DecisionStepTable; able: EligibleSigner[]}
 
 /**
  * Lists the current and following steps, as far as the user may record them from paper. Later opinion steps without any
@@ -91,15 +91,10 @@ export async function listRecordableSteps(
   steps: DecisionStepTable[],
 ) {
   const current = currentStep(steps)
-  const stops: RecordableStep[] = []
+  const stops: StepOpenForPaperSignature[] = []
   if (!current) return stops
   for (const step of listLatestApprovalSteps(steps).filter(({place}) => place >= current.place)) {
-    const able = await listEligibleSignersSinceArrival(
-      deps,
-      deps.db,
-      {...step, sinceOn: current.sinceOn},
-      deps.clock.today(),
-    )
+    const able = await listSignersSinceStepBegan(deps, deps.db, {...step, sinceOn: current.sinceOn}, deps.clock.today())
     if (step !== current && step.kind === 'opinion' && able.length === 0) continue
     if (!canRecordPaperSignature(ability, decision, step)) break
     stops.push({step, able})
@@ -111,7 +106,7 @@ export async function listRecordableSteps(
 export async function signerWidgets(
   ctx: Ctx,
   {db}: Deps,
-  {step, able}: RecordableStep,
+  {step, able}: StepOpenForPaperSignature,
   named: (part: string) => string,
 ) {
   const t = translatorFor(ctx)

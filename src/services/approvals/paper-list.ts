@@ -42,7 +42,7 @@ export const canRecordAnyPaper = (deps: Pick<Deps, 'modules'>, ability: Ability)
  * Lists the records of all modules that await a signed document, and the forms with which the user may record other
  * documents from paper.
  */
-export async function listOtherPapersToRecord(deps: Deps, caller: Caller, t: Translate) {
+export async function listPaperEntryOptions(deps: Deps, caller: Caller, t: Translate) {
   const {tasks} = await collectAvailableTasks(deps, caller)
   return {
     waiting: tasks

@@ -3,11 +3,11 @@ import type {Deps, Tx} from '#core'
 import {
   type AuthorisedSigner,
   buildRecordingContext,
-  type DocumentInterests,
+  type DocumentInterestedParties,
   hasInterestInDocument,
-  noteSignature,
   type OnPaperHandler,
-  type RecordingContext,
+  recordSignatureWithoutPageNotice,
+  type SignerCheckContext,
   type SigningPolicy,
 } from '#services/from-paper'
 import type {Day} from '#thai'
@@ -34,7 +34,7 @@ export async function loadRequestConflictsOfInterest(
   tx: Tx,
   deps: Deps,
   decision: DecisionTable,
-): Promise<DocumentInterests> {
+): Promise<DocumentInterestedParties> {
   const kind = await loadApprovalKind(deps.modules, decision.matter)
   const stake = (await kind.stake?.(buildRecordingContext(tx, deps), decision.subjectId)) ?? {}
   return {...stake, isOwnMatter: hasInterestInDocument(tx.actor, stake)}
@@ -45,9 +45,9 @@ export async function loadRequestConflictsOfInterest(
  * submitter's signature for their own party, because neither decides anything.
  */
 export function buildApprovalStepSigningPolicy(
-  typing: RecordingContext,
+  typing: SignerCheckContext,
   step: DecisionStepTable,
-  stake: DocumentInterests,
+  stake: DocumentInterestedParties,
 ): SigningPolicy {
   const {office, kind, proposedBy, unitId} = step
   const decides = kind !== 'opinion' && !(kind === 'signature' && proposedBy === null)
@@ -64,7 +64,7 @@ export function buildApprovalStepSigningPolicy(
  * Who signed an approval step, and who has a personal interest in the request (`stake`). `signer` has an `id` if the
  * person was picked from the list of authorised signers rather than typed in.
  */
-type SignatureDetails = {signer: {name: string} | AuthorisedSigner; stake: DocumentInterests; field?: string}
+type SignatureDetails = {signer: {name: string} | AuthorisedSigner; stake: DocumentInterestedParties; field?: string}
 
 export async function registerStepSignature(
   tx: Tx,
@@ -92,7 +92,7 @@ export async function registerStepSignature(
   }
   const holder = 'id' in signer ? {...signer, office} : undefined
   const paper = {doneOn, signer: signer.name, paperNumber: null}
-  await noteSignature(tx, deps, 'request-signed', {subjectId: decision.id, partId, unitId}, paper, {
+  await recordSignatureWithoutPageNotice(tx, deps, 'request-signed', {subjectId: decision.id, partId, unitId}, paper, {
     power,
     holder,
     field,

@@ -59,12 +59,7 @@ export async function listEligibleSigners(
 }
 
 /** Lists everyone who could sign on paper on any date since the request reached this step. */
-export async function listEligibleSignersSinceArrival(
-  deps: HoldersDeps,
-  db: Reader,
-  step: DecisionStepTable,
-  today: Day,
-) {
+export async function listSignersSinceStepBegan(deps: HoldersDeps, db: Reader, step: DecisionStepTable, today: Day) {
   const signed = await withConcernedUnits(deps, db, step)
   const accounts = await listAuthorisedSignersSinceArrival(deps, db, signed, today)
   return addRegisteredHolders(deps, db, signed, {from: step.sinceOn ?? today, to: today}, accounts)

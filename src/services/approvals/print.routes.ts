@@ -8,7 +8,7 @@ import {
   type DocumentViewAndModel,
   reconstructAppearance,
   showCombinedDocuments,
-  showWithAppearance,
+  showDocumentWithStationery,
 } from '#services/documents'
 import {type Ctx, parseQueryParams, translatorFor, wantsJson} from '#web'
 import type {VisibleDecision} from './decision.page.ts'
@@ -17,7 +17,7 @@ import {readMemorandumNumber} from './memorandum-number.ts'
 import {loadLetterhead, loadOfficeNames} from './office-names.ts'
 import {type EligibleSigner, listEligibleSigners} from './paper-signers.ts'
 import {requestPrintPage} from './print.page.ts'
-import {loadMaskedSteps} from './remarks.ts'
+import {loadRedactedApprovalSteps} from './remarks.ts'
 import {listPostDecisionNotes, loadMemorandumRequest} from './request-forms.ts'
 import {buildRoutingSlipWarnings} from './request-warnings.ts'
 import {redactRequestForUser} from './secret-request.ts'
@@ -35,7 +35,7 @@ export async function showRequestPrint(ctx: Ctx, deps: Deps): Promise<void> {
   if (decision.closedOn) {
     const appearance =
       findSigningSnapshot(decision)?.appearance ?? (await reconstructAppearance(deps.db, decision.closedOn))
-    return showWithAppearance(ctx, deps, memorandum, appearance, notes)
+    return showDocumentWithStationery(ctx, deps, memorandum, appearance, notes)
   }
   // JSON clients get only the memorandum's model, because another sheet's model may contain more data than the sheet
   // displays.
@@ -57,7 +57,7 @@ export async function buildRequestSheets(ctx: Ctx, deps: Deps, decision: Visible
   const {id, unitId, proposedOn, matter, subjectId, state} = decision
   const frozen = parseNamesAtSubmission(decision)
   const now = await loadOfficeNames(deps, deps.db, unitId)
-  const steps = await loadMaskedSteps(deps, ctx.state.caller.ability, decision, translator('th'))
+  const steps = await loadRedactedApprovalSteps(deps, ctx.state.caller.ability, decision, translator('th'))
   const kind = (await loadApprovalKinds(deps.modules)).get(matter)
   const signers = new Map<string, EligibleSigner | undefined>()
   for (const step of state === 'open' ? listLatestApprovalSteps(steps) : []) {

@@ -1,7 +1,7 @@
 import type {Translate} from '#core'
 import {field} from '#web'
 import {optionalText} from '#web/fields'
-import type {RouteTemplate} from './approval-request.ts'
+import type {ApprovalRouteTemplate} from './approval-request.ts'
 import {decisionPath} from './decision.ts'
 
 export const proposedOnField = field.actDay({label: 'decision.date.field', help: 'decision.date.help', optional: true})
@@ -11,7 +11,7 @@ export const proposedOnField = field.actDay({label: 'decision.date.field', help:
  * The form's `run` must return the request's id. `labels` is the message prefix for `route` and `note`.
  */
 export function buildProposalForm(
-  routes: readonly RouteTemplate[],
+  routes: readonly ApprovalRouteTemplate[],
   labels: string,
   note: {help?: string; rows?: number} = {},
 ) {

@@ -2,7 +2,7 @@
 // hidden from that user.
 
 import {canSome, type RecordKind, recordKinds} from '#core'
-import {decisionById, decisionTitles, selectReadableDecisionIds} from './decision.store.ts'
+import {decisionById, loadDecisionTitles, selectReadableDecisionIds} from './decision.store.ts'
 import {decisionPath} from './decision.ts'
 import {areRequestScansHidden, isSecretRequest} from './secret-request.ts'
 
@@ -12,7 +12,7 @@ export const records: Record<string, RecordKind> = {
     table: 'decision',
     readable: (db, ability) => (canSome(ability, 'author', 'Decision') ? selectReadableDecisionIds(db, ability) : null),
     href: decisionPath,
-    names: decisionTitles,
+    names: loadDecisionTitles,
     confidential: true,
     hidesFiles: areRequestScansHidden,
     async isSecret(deps, id) {

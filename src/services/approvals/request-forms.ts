@@ -28,14 +28,14 @@ import {currentStep, decisionPath, decisionsPath, isIssuedState, loadApprovalKin
 import {listWaitingRequests} from './inbox.store.ts'
 import {canAddRequestScan, canRecordPaperSignature} from './on-paper.actions.ts'
 import {listEligibleSigners} from './paper-signers.ts'
-import {loadMaskedSteps} from './remarks.ts'
+import {loadRedactedApprovalSteps} from './remarks.ts'
 import {loadApprovalRequestWarnings} from './request-warnings.ts'
 import {redactRequestForUser} from './secret-request.ts'
 import {listWithdrawableSignatures} from './signature-withdrawal.actions.ts'
 import {getSignedRequestId} from './signer-changes.ts'
 import {findSigningAuthority} from './signing-authority.ts'
 
-export const requestView = 'approvals/paper/show'
+export const approvalRequestViewPath = 'approvals/paper/show'
 
 export const createRequestForms = (router: Routes, deps: Deps) =>
   formGroup<{decision: VisibleDecision}>(router, deps, {
@@ -56,9 +56,9 @@ type Guarded = {decision: VisibleDecision; allowed: boolean}
  * Builds the form options that show a form only while it is `allowed`. If another user acted first, the request's
  * current page is shown instead, with the entered text preserved.
  */
-export const guardRequestForm = (deps: Deps) => ({
+export const buildGuardedApprovalFormOptions = (deps: Deps) => ({
   version: ({decision}: Guarded) => decision.version,
-  view: ({allowed}: Guarded) => (allowed ? 'form' : requestView),
+  view: ({allowed}: Guarded) => (allowed ? 'form' : approvalRequestViewPath),
   model({decision, allowed}: Guarded, {state, page}: ShownForm, ctx: Ctx) {
     if (allowed) return page()
     if (!state.refused) throw forbidden()
@@ -102,7 +102,7 @@ async function panelsBeside(
 export async function approvalRequestPage(ctx: Ctx, deps: Deps, decision: VisibleDecision, formState: FormState) {
   const {caller, lang} = ctx.state
   const t = translatorFor(ctx)
-  const steps = await loadMaskedSteps(deps, caller.ability, decision, t)
+  const steps = await loadRedactedApprovalSteps(deps, caller.ability, decision, t)
   const step = currentStep(steps)
   const today = deps.clock.today()
   const entitled = step ? await findSigningAuthority(deps, deps.db, caller.actor, step) : null

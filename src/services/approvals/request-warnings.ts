@@ -3,7 +3,7 @@ import {type Ability, type Caller, type Deps, listEnabledModules, type Translate
 import type {Lang} from '#thai'
 import type {VisibleDecision} from './decision.store.ts'
 import {decisionPath, loadApprovalKinds, parseSignedDocumentDifferences} from './decision.ts'
-import {canSeeDifferences, differencesNotice, listRequestDifferences} from './differences.ts'
+import {canSeeApprovalRequestDifferences, differencesNotice, listRequestDifferences} from './differences.ts'
 import {isSecretRequest} from './secret-request.ts'
 import type {DecisionTable} from './tables.ts'
 
@@ -50,7 +50,7 @@ export async function buildRequestDifferencesNotice(
   const {id, state, version, toAmendSince, differences, isOwn} = decision
   const signed = toAmendSince && differences ? parseSignedDocumentDifferences(differences) : []
   const found = state === 'open' ? await listRequestDifferences(deps, deps.db, decision) : signed
-  const showsItems = found.length > 0 && (await canSeeDifferences(deps, ability, decision))
+  const showsItems = found.length > 0 && (await canSeeApprovalRequestDifferences(deps, ability, decision))
   const action = state === 'open' && isOwn ? `${decisionPath(id)}/update` : null
   return differencesNotice(found, {state: state === 'open' ? 'unsigned' : 'signed', showsItems, action, version}, t)
 }

@@ -10,7 +10,7 @@ import {listWithdrawableSignatures} from './signature-withdrawal.actions.ts'
  * Finds the form that advances an open request: the signing form for the approver, or the form for recording a paper
  * signature for staff. Other users are shown which office must sign.
  */
-export async function findRequestForm(
+export async function findFormToAdvanceApproval(
   id: string,
   {deps: {db}, caller: {ability}}: FormToFixBreachContext,
 ): Promise<FormToFixBreach> {
@@ -24,13 +24,13 @@ export async function findRequestForm(
 }
 
 /** Finds the form for the signature that a record waits for. */
-export async function findSignatureForm(
+export async function findPendingSignatureForm(
   subject: string,
   id: string,
   context: FormToFixBreachContext,
 ): Promise<FormToFixBreach> {
   const request = await findOpenDecision(context.deps.db, subject, id)
-  return request ? findRequestForm(request.id, context) : null
+  return request ? findFormToAdvanceApproval(request.id, context) : null
 }
 
 /**

@@ -30,4 +30,4 @@ const request: ResponsibilityKind = {
   },
 }
 
-export const responsibilities = {'approval-request': request}
+export const approvalResponsibilities = {'approval-request': request}

@@ -4,7 +4,7 @@ import type {Ability, Deps, Tx} from '#core'
 import {conflict, forbidden, invalidField} from '#lib'
 import {listPaperEntries, withdrawSignatures} from '#services/from-paper'
 import {
-  deleteLaterRounds,
+  deleteLaterApprovalRounds,
   listDecisionSteps,
   listRecordDecisions,
   lockVisibleDecision,
@@ -55,7 +55,7 @@ export async function withdrawStepSignature(
   const step = open.find((each) => each.id === stepId)
   if (!step) throw invalidField('stepId', 'form.choiceUnknown')
   if (decision.state !== 'open') await reopenRecord(tx, deps, decision)
-  await deleteLaterRounds(tx.db, step)
+  await deleteLaterApprovalRounds(tx.db, step)
   for (const later of steps.filter(({round, place}) => round === step.round && place > step.place))
     await updateDecisionStep(tx.db, later.id, {...unsignedStepColumns, state: 'coming', since: null, sinceOn: null})
   await updateDecisionStep(tx.db, step.id, {...unsignedStepColumns, state: 'current', since: tx.now})

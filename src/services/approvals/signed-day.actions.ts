@@ -12,7 +12,7 @@ import {
   updateDecision,
   updateDecisionStep,
 } from './decision.store.ts'
-import {withNameAsOf} from './office-names.ts'
+import {withPersonNameOnDate} from './office-names.ts'
 import {loadRequestConflictsOfInterest, registerStepSignature} from './paper-signature.ts'
 import {listEligibleSigners} from './paper-signers.ts'
 import {listWithdrawableSignatures} from './signature-withdrawal.actions.ts'
@@ -44,7 +44,7 @@ export async function correctSignedDay(tx: Tx, deps: Deps, id: string, signedOn:
   const recordedDay = step.signedOn
   const wasEntitled = async (day: Day) => {
     const able = await listEligibleSigners(deps, tx.db, step, day)
-    const asThen = await Array.fromAsync(able, (each) => withNameAsOf(deps, tx.db, each, recordedDay))
+    const asThen = await Array.fromAsync(able, (each) => withPersonNameOnDate(deps, tx.db, each, recordedDay))
     return [...able, ...asThen].some(({name}) => name === step.signedByName)
   }
   // Check that the signer was also authorised on the new date, but only if Mukda knew them as authorised on the old

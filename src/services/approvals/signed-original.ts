@@ -13,7 +13,7 @@ import {findReadableRecordIds} from '#services/history'
 import type {ApprovalKind} from './approval-request.ts'
 import {findVisibleDecision, listDecisionSteps, listRecordDecisions} from './decision.store.ts'
 import {isIssuedState, loadApprovalKind, loadApprovalKinds} from './decision.ts'
-import {isSupersededBySigner} from './signer-changes.ts'
+import {isRecalledForSignerEdits} from './signer-changes.ts'
 import type {DecisionTable} from './tables.ts'
 
 /** Stores the number and the signer's changes with the request's archived document, if its kind has one. */
@@ -35,7 +35,7 @@ export async function registerApprovedOriginal(
  */
 export async function isChangedBySigner(db: Reader, kind: ApprovalKind | undefined, decision: DecisionTable) {
   const {id, state, matter, subject, subjectId} = decision
-  if (!isIssuedState(state)) return isSupersededBySigner(decision)
+  if (!isIssuedState(state)) return isRecalledForSignerEdits(decision)
   if (!kind?.printed) return (await kind?.isChangedBySigner?.(db, subjectId)) ?? false
   const next = (await listRecordDecisions(db, subject, subjectId)).findLast(
     (each) => each.matter === matter && each.id > id,

@@ -3,21 +3,20 @@
 // reader.
 
 import type {Deps, Tx} from '#core'
-import {type AcceptedBy, frozenJsonReader} from '#lib'
-import {type DocumentAppearance, readAppearance} from '#services/documents'
+import {type AssertSchemaAccepts, createImmutableJsonReader} from '#lib'
+import {type DocumentAppearance, readDocumentAppearanceSettings} from '#services/documents'
 import {parseNamesAtSubmission} from './decision.ts'
 import {loadCurrentSignerWarnings, type SignerWarnings} from './request-warnings.ts'
 import {isSecretRequest} from './secret-request.ts'
 import {signedSnapshotSchema} from './signed-snapshot.schema.ts'
-import {isSupersededBySigner} from './signer-changes.ts'
+import {isRecalledForSignerEdits} from './signer-changes.ts'
 import type {DecisionTable} from './tables.ts'
 
 type SignedSnapshot = {appearance: DocumentAppearance; warnings: SignerWarnings}
 
-export const readSignedSnapshot = frozenJsonReader<AcceptedBy<typeof signedSnapshotSchema, SignedSnapshot>>(
-  'signed snapshot',
-  signedSnapshotSchema,
-)
+export const readSignedSnapshot = createImmutableJsonReader<
+  AssertSchemaAccepts<typeof signedSnapshotSchema, SignedSnapshot>
+>('signed snapshot', signedSnapshotSchema)
 
 /**
  * Blanks the text of a confidential warning. A non-confidential request never prints such a warning, so it stores only
@@ -32,7 +31,7 @@ function withoutSecretText(warning: SignerWarnings['results'][number]): SignerWa
  * Takes a snapshot of the current document appearance and signer warnings. Returns the new JSON for the request's
  * `names` column, in which the snapshot is stored. Call it before the decision changes the record.
  */
-export async function addSigningSnapshotToNamesJson(
+export async function buildSigningSnapshotJson(
   tx: Tx,
   deps: Deps,
   decision: DecisionTable,
@@ -44,7 +43,7 @@ export async function addSigningSnapshotToNamesJson(
   const {results, doubt} = await loadCurrentSignerWarnings({...deps, db: tx.db}, tx.caller, decision, options)
   const isSecret = await isSecretRequest({...deps, db: tx.db}, decision)
   const snapshot: SignedSnapshot = {
-    appearance: await readAppearance(tx.db, tx.today),
+    appearance: await readDocumentAppearanceSettings(tx.db, tx.today),
     warnings: {results: isSecret ? results : results.map(withoutSecretText), doubt},
   }
   // `signedRequestId` marks a request that only stores handwritten corrections, and points to the request that was
@@ -59,6 +58,6 @@ export async function addSigningSnapshotToNamesJson(
  */
 export function findSigningSnapshot(decision: DecisionTable): SignedSnapshot | null {
   const stored = parseNamesAtSubmission(decision)?.signedSnapshot
-  const isSigned = decision.state === 'recalled' ? isSupersededBySigner(decision) : decision.state !== 'open'
+  const isSigned = decision.state === 'recalled' ? isRecalledForSignerEdits(decision) : decision.state !== 'open'
   return stored && isSigned ? readSignedSnapshot(stored) : null
 }

@@ -4,12 +4,12 @@ import type {Deps, Tx} from '#core'
 import {conflict, forbidden, invalidField, orNotFound} from '#lib'
 import {readSignatureLines} from '#services/documents'
 import {copyFiles, filesOfRecord, nullIfUnreadable, readFilesAsUploads} from '#services/files'
-import {type DocumentInterests, withdrawSignatures} from '#services/from-paper'
+import {type DocumentInterestedParties, withdrawSignatures} from '#services/from-paper'
 import type {Day} from '#thai'
 import type {Upload} from '#web'
 import {listDecisionSteps, lockVisibleDecision, updateDecision, updateDecisionStep} from './decision.store.ts'
 import {currentStep, loadApprovalKind, parseNamesAtSubmission} from './decision.ts'
-import {withNameAsOf} from './office-names.ts'
+import {withPersonNameOnDate} from './office-names.ts'
 import {type PaperSignatureInput, recordPaperSignatures, unlistedSignerOption} from './on-paper.actions.ts'
 import {loadRequestConflictsOfInterest} from './paper-signature.ts'
 import {listEligibleSigners} from './paper-signers.ts'
@@ -43,7 +43,7 @@ async function toPaperSignatureInput(
   const {signedBy, signedByName, capacity, words} = step
   const answer = {outcome: 'approve', words, returnTo: null, signedOn} as const
   for (const holder of await listEligibleSigners(deps, db, step, signedOn)) {
-    const {name} = await withNameAsOf(deps, db, holder, signedOn)
+    const {name} = await withPersonNameOnDate(deps, db, holder, signedOn)
     if (signedBy ? holder.accountId === signedBy : name === signedByName) return {...answer, signer: holder.id}
   }
   // The second line of a delegate's signature is the delegate's post, followed by one word for the capacity.
@@ -61,7 +61,7 @@ type Repetition = {
   withdrawnId: string
   requestId: string
   scan: Upload | null
-  facts: NonNullable<DocumentInterests['facts']>
+  facts: NonNullable<DocumentInterestedParties['facts']>
 }
 
 /**

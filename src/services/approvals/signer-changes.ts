@@ -7,7 +7,7 @@ import type {DecisionTable} from './tables.ts'
 export type SignerChangeMarkers = Pick<DecisionTable, 'state' | 'names'>
 
 /** Whether a request was approved on paper and then set aside so that the signer's changes could be entered. */
-export const isSupersededBySigner = (request: SignerChangeMarkers): boolean =>
+export const isRecalledForSignerEdits = (request: SignerChangeMarkers): boolean =>
   request.state === 'recalled' && parseNamesAtSubmission(request)?.supersededOn !== undefined
 
 /**
@@ -15,6 +15,6 @@ export const isSupersededBySigner = (request: SignerChangeMarkers): boolean =>
  * request that was printed and signed. Otherwise returns undefined.
  */
 export const getSignedRequestId = (request: SignerChangeMarkers): string | undefined =>
-  request.state === 'approved' || isSupersededBySigner(request)
+  request.state === 'approved' || isRecalledForSignerEdits(request)
     ? parseNamesAtSubmission(request)?.signedRequestId
     : undefined

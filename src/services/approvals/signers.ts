@@ -2,7 +2,7 @@
 // acting on their behalf.
 import type {Deps, Office, Reader} from '#core'
 import type {Day} from '#thai'
-import {loadOfficeNames, withNameAsOf} from './office-names.ts'
+import {loadOfficeNames, withPersonNameOnDate} from './office-names.ts'
 import {type EligibleSigner, listEligibleSigners} from './paper-signers.ts'
 import {blankNameLine, buildSignatureBlockLines, formatOfficePosition} from './signature.ts'
 
@@ -62,7 +62,7 @@ export async function findOfficeHolderName(
   const signer = pickLikelySigner(
     await listEligibleSigners(deps, db, {office, unitId, matter: '', amount: null, proposedBy: null}, day),
   )
-  return signer?.capacity === 'holder' ? (await withNameAsOf(deps, db, signer, day)).name : null
+  return signer?.capacity === 'holder' ? (await withPersonNameOnDate(deps, db, signer, day)).name : null
 }
 
 /** Finds an office's actual holder on a date, even while someone else acts for them. */
@@ -75,5 +75,5 @@ export async function findOfficeHolderOn(
 ) {
   const holders = await listEligibleSigners(deps, db, {office, unitId, matter: '', amount: null, proposedBy: null}, day)
   const holder = holders.find(({mandate}) => !mandate)
-  return holder && withNameAsOf(deps, db, holder, day)
+  return holder && withPersonNameOnDate(deps, db, holder, day)
 }

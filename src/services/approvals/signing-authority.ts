@@ -27,13 +27,13 @@ type AuthorityDeps = Pick<Deps, 'abilityOf'>
 
 /** The part of a step that decides who may sign it. */
 export type SignableStep = Pick<DecisionStepTable, 'office' | 'unitId' | 'matter' | 'amount' | 'proposedBy'> &
-  Partial<Pick<DecisionStepTable, 'decisionId' | 'kind'>> & {concernedUnits?: ConcernedUnits | undefined}
+  Partial<Pick<DecisionStepTable, 'decisionId' | 'kind'>> & {concernedUnits?: AffectedUnitIds | undefined}
 
 /**
  * The IDs of the units that a province-level document affects, which a delegate's authority must cover. With 'any',
  * authority for any one agency of the province is enough.
  */
-export type ConcernedUnits = readonly string[] | 'any'
+export type AffectedUnitIds = readonly string[] | 'any'
 
 /**
  * Returns the capacity in which the actor may sign a step, or null if they may not. Holding the office takes precedence

@@ -52,7 +52,12 @@ export const buildDecisionStep = (
  * opinion step without a signer is skipped, so checking today too stops a submitter from bypassing a reviewer by
  * backdating the request.
  */
-export async function hasSigner(tx: Tx, deps: Deps, step: DecisionStepTable, arrivedOn: Day): Promise<boolean> {
+export async function stepHasEligibleSigner(
+  tx: Tx,
+  deps: Deps,
+  step: DecisionStepTable,
+  arrivedOn: Day,
+): Promise<boolean> {
   for (const day of new Set([tx.today, arrivedOn]))
     if ((await listEligibleSigners(deps, tx.db, step, day)).length > 0) return true
   return false
@@ -69,7 +74,7 @@ export async function advanceToNextStep(
   on: Day,
 ): Promise<DecisionStepTable | null> {
   for (const step of coming) {
-    const passed = step.kind === 'opinion' && !(await hasSigner(tx, deps, step, on))
+    const passed = step.kind === 'opinion' && !(await stepHasEligibleSigner(tx, deps, step, on))
     await updateDecisionStep(tx.db, step.id, {state: passed ? 'passed-over' : 'current', since: tx.now, sinceOn: on})
     if (!passed) return step
   }

@@ -50,7 +50,7 @@ export const isBeingCorrected = (tx: Tx, id: string): boolean => correctedRecord
  * Returns the paper entry from which a record's text was copied.
  * @throws Refusal conflict if the text did not come from paper
  */
-export async function requireTranscriptionEntry(
+export async function requireSourcePaperEntry(
   db: Reader,
   correction: TextCorrection,
   id: string,
@@ -72,7 +72,7 @@ export async function correctTranscribedText(
   {id, part, reason, edit}: {id: string; part: string; reason: string; edit(tx: Tx): Promise<unknown>},
 ): Promise<void> {
   await correction.records.lockForUpdate(tx, id, 'propose', null)
-  const entry = await requireTranscriptionEntry(tx.db, correction, id)
+  const entry = await requireSourcePaperEntry(tx.db, correction, id)
   const {decision} = await requirePriorPaperApproval(tx, entry)
   await assertNoPendingComparison({...deps, db: tx.db}, tx.caller, entry)
   const events: NewEvent[] = []

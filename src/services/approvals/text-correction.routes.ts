@@ -3,7 +3,7 @@ import {type Deps, type Reader, type Translate, translator} from '#core'
 import {orNotFound} from '#lib'
 import {assertNoPendingComparison, loadOnPaperHandler, type PaperRecordTable} from '#services/from-paper'
 import {type Ctx, type Fields, type FormDeclaration, field, type formGroup} from '#web'
-import {correctTranscribedText, requireTranscriptionEntry, type TextCorrection} from './text-correction.actions.ts'
+import {correctTranscribedText, requireSourcePaperEntry, type TextCorrection} from './text-correction.actions.ts'
 
 /**
  * The field for the reason for a correction. It is not named `reason`, because some of the reused forms already have
@@ -44,7 +44,7 @@ export const withTextCorrection =
       async load(ctx: Ctx) {
         const id = String(ctx.params.id)
         await correction.records.require(deps.db, ctx.state.caller.ability, id, 'propose')
-        return {entry: await requireTranscriptionEntry(deps.db, correction, id), ...(await edit.load(ctx))}
+        return {entry: await requireSourcePaperEntry(deps.db, correction, id), ...(await edit.load(ctx))}
       },
       requireOpen: ({entry}, ctx) => assertNoPendingComparison(deps, ctx.state.caller, entry),
       fields: {...edit.fields, correctionReason},

@@ -4,7 +4,7 @@ import {createSignerSuggestions} from '#services/from-paper'
 import {type Crumb, type Ctx, field, formGroup, type Routes} from '#web'
 import {paperApprovalFields} from './approved-earlier.ts'
 import {buildProposalForm} from './proposal-form.ts'
-import {readDocumentRequests, type YearlyProposal, yearlyDocumentApprovalRoutes} from './yearly-document.ts'
+import {readDocumentApprovalRequests, type YearlyProposal, yearlyDocumentApprovalRoutes} from './yearly-document.ts'
 
 type ProposalForms<Row> = {
   /** The route pattern of the document's page. */
@@ -35,7 +35,7 @@ export function addYearlyProposalForms<Row extends {id: string; unitId: string}>
   const reason = field.textarea(2000, {label: 'decision.yearly.field.reason'})
   const shared = {
     adapt: async ({id}: Row) =>
-      (await readDocumentRequests(deps.db, subject, id)).approved.length > 0 ? {note: reason} : {},
+      (await readDocumentApprovalRequests(deps.db, subject, id)).approved.length > 0 ? {note: reason} : {},
     async page(row: Row, t: Translate) {
       const links = draftLinks(row, t)
       const items = (await warnings(row, t)).map((text) => ({text, href: null}))

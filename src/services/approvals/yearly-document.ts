@@ -29,12 +29,12 @@ export const yearlyDocumentApprovalRoutes: ApprovalKind['routes'] = [
 ]
 
 /** Reads the approval requests of a document, latest first. A document that was not begun has no id and no requests. */
-export async function readDocumentRequests(db: Reader, subject: string, id: string | undefined) {
+export async function readDocumentApprovalRequests(db: Reader, subject: string, id: string | undefined) {
   const all = id ? await listRecordDecisions(db, subject, id) : []
   return {all, open: all.find(({state}) => state === 'open'), approved: all.filter(({state}) => state === 'approved')}
 }
 
-export type DocumentRequests = Awaited<ReturnType<typeof readDocumentRequests>>
+export type DocumentApprovalRequests = Awaited<ReturnType<typeof readDocumentApprovalRequests>>
 
 /** An amendment cannot be dated before the approval that it amends. */
 export const validateAmendmentDay = (field: string, stated: Day, previousDay?: Day | null): Problem[] =>
@@ -43,7 +43,7 @@ export const validateAmendmentDay = (field: string, stated: Day, previousDay?: D
     : []
 
 /** An amendment must give its reason in the note. The first proposal needs no note. */
-export const validateAmendmentReason = ({approved}: DocumentRequests, {note}: ApprovalRouting): Problem[] =>
+export const validateAmendmentReason = ({approved}: DocumentApprovalRequests, {note}: ApprovalRouting): Problem[] =>
   approved.length > 0 && !note ? [buildFieldError('note', 'form.required')] : []
 
 /**
@@ -51,7 +51,7 @@ export const validateAmendmentReason = ({approved}: DocumentRequests, {note}: Ap
  * date of the document's previous approval.
  * @throws Refusal conflict if an amendment has been submitted since
  */
-export function findPaperApproval({all, open, approved}: DocumentRequests, entry: {id: string}) {
+export function findPaperApproval({all, open, approved}: DocumentApprovalRequests, entry: {id: string}) {
   // Ids increase over time, and a paper entry is written just before its request, so the request is the first with a
   // greater id.
   const request = all.findLast(({id}) => id > entry.id)
@@ -60,7 +60,7 @@ export function findPaperApproval({all, open, approved}: DocumentRequests, entry
 }
 
 /** Returns the status, the main action and the list of requests for the page of the document at `path`. */
-export function describeDocumentRequests({all, open, approved}: DocumentRequests, path: string, t: Translate) {
+export function describeDocumentRequests({all, open, approved}: DocumentApprovalRequests, path: string, t: Translate) {
   const current = open ?? approved[0]
   return {
     status: current ? decisionStateBadge(current.state, t) : {label: t('decision.yearly.draft'), tone: 'neutral'},

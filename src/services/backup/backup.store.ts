@@ -1,7 +1,7 @@
 // Backups have no table: each is logged as an event, which every later backup contains too.
 
 import type {Reader} from '#core'
-import {clockDriftMs, readJson, trustedNow} from '#lib'
+import {maxBackwardClockJumpMs, readJson, trustedNow} from '#lib'
 
 export const backupJobName = 'backup.make'
 export const backupSubject = 'Backup'
@@ -19,7 +19,7 @@ export async function findLastBackupTime(db: Reader): Promise<string | null> {
     .selectFrom('event')
     .select('at')
     .where('type', '=', backupMadeEvent)
-    .where('at', '<', new Date(trustedNow() + clockDriftMs).toISOString())
+    .where('at', '<', new Date(trustedNow() + maxBackwardClockJumpMs).toISOString())
     .orderBy('id', 'desc')
     .limit(1)
     .executeTakeFirst()

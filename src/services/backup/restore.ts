@@ -3,7 +3,7 @@ import type {Kysely} from 'kysely'
 import {
   type Database,
   DatabaseNotEmptyError,
-  LaterVersionError,
+  NewerDataVersionError,
   pendingMigrations,
   type RebuildOptions,
   readSchemaLines,
@@ -21,7 +21,7 @@ export type RestoreResult = {records: number; attachments: number; madeAt: strin
 export function classifyRestoreError(error: unknown): string | null {
   if (error instanceof DatabaseNotEmptyError) return 'notEmpty'
   if (error instanceof WrongBackupKeyError) return 'otherKey'
-  if (error instanceof LaterVersionError) return 'laterVersion'
+  if (error instanceof NewerDataVersionError) return 'laterVersion'
   return error instanceof DamagedBackup ? 'damaged' : null
 }
 
@@ -34,7 +34,7 @@ type RestoreOptions = RebuildOptions & {
 
 /**
  * Restores a backup file into an unused database and upgrades it to the current schema.
- * @throws `DatabaseNotEmptyError`, `DamagedBackup`, `WrongBackupKeyError` or `LaterVersionError`, before anything is
+ * @throws `DatabaseNotEmptyError`, `DamagedBackup`, `WrongBackupKeyError` or `NewerDataVersionError`, before anything is
  * written
  */
 export async function restoreBackup(

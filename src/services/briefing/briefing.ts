@@ -36,7 +36,7 @@ export const literalMessage = (text: string): Message => ({key: 'monday.text', v
 const total = (all: readonly {count: number}[]): number => all.reduce((sum, {count}) => sum + count, 0)
 
 /** Builds the briefing's 'late' contribution, with one line for each agency that has overdue items. */
-export const buildOverdueByAgency = (
+export const buildOverdueByAgencyBriefing = (
   list: string,
   href: string,
   agencies: readonly {agency: string; count: number; href: string}[],

@@ -4,7 +4,7 @@ import {can, type Module} from '#core'
 import {isMailEnabled} from '#services/mail'
 import {briefingSubscriptionPanel, mailBriefing} from './briefing.mail.ts'
 
-export {type BriefingContribution, buildOverdueByAgency, literalMessage, maxBriefingLines} from './briefing.ts'
+export {type BriefingContribution, buildOverdueByAgencyBriefing, literalMessage, maxBriefingLines} from './briefing.ts'
 export {buildNoDataCard, buildNoDataCardIfModuleUnused, buildOverviewCard, type OverviewCard} from './overview.ts'
 
 declare module '#core' {

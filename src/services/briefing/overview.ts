@@ -2,7 +2,7 @@
 // cards.
 import {type Caller, type Deps, listEnabledModules, type Reader, type Translate} from '#core'
 import {findUnrecordedPeriod, type RecordKeepingStartSource} from '#services/settings'
-import type {PageReader} from '#web'
+import type {PageViewerContext} from '#web'
 import type {Chart} from '#web/charts'
 
 /**
@@ -42,7 +42,7 @@ export async function buildNoDataCardIfModuleUnused(
   db: Reader,
   source: RecordKeepingStartSource,
   heading: Heading,
-  {today, t}: PageReader,
+  {today, t}: PageViewerContext,
 ) {
   const unrecorded = await findUnrecordedPeriod(db, source, {from: today, until: today, today}, t)
   return unrecorded && buildNoDataCard(heading, unrecorded.text, t)
@@ -51,7 +51,11 @@ export async function buildNoDataCardIfModuleUnused(
 /** The display order of the overview's cards, by id. Unlisted cards come last. */
 const order = ['sign', 'cycle', 'engagements', 'findings', 'agreement', 'breaches', 'due', 'matters']
 
-export async function loadOverviewCards(deps: Deps, caller: Caller, reader: PageReader): Promise<OverviewCard[]> {
+export async function loadOverviewCards(
+  deps: Deps,
+  caller: Caller,
+  reader: PageViewerContext,
+): Promise<OverviewCard[]> {
   const cards = (
     await Promise.all(listEnabledModules(deps, caller).map((module) => module.overview?.(deps, reader, caller) ?? []))
   ).flat()
@@ -62,6 +66,6 @@ export async function loadOverviewCards(deps: Deps, caller: Caller, reader: Page
 declare module '#core' {
   interface Module {
     /** Returns the module's cards for the province overview, limited to those that the user may see. */
-    overview?(deps: Deps, reader: PageReader, caller: Caller): Promise<OverviewCard[]>
+    overview?(deps: Deps, reader: PageViewerContext, caller: Caller): Promise<OverviewCard[]>
   }
 }

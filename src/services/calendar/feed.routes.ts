@@ -14,16 +14,16 @@ import {
   buildRefusalNotice,
   getPublicBaseUrl,
   requireSignedInAccount,
-  wasSeenRecently,
+  wasSessionUsedRecently,
 } from '#services/accounts'
 import {collectTasks, filterActionableTasks} from '#services/tasks'
 import {addDays, formatInstant} from '#thai'
 import {
   type Ctx,
-  callerWithSubmission,
   confirmButton,
   type FormState,
   formGroup,
+  getCallerWithSubmissionId,
   initialFormState,
   type Routes,
   show,
@@ -55,7 +55,7 @@ async function buildFeed(deps: Deps, token: string, site: string): Promise<strin
   const digest = hash('sha256', JSON.stringify(entries.filter(({sequence}) => sequence === undefined)))
   const revision = feed.revision + (digest === feed.digest ? 0 : 1)
   // A failed write is ignored, so the feed is still sent while the database cannot be written.
-  if (revision > feed.revision || !feed.usedAt || !wasSeenRecently(feed.usedAt, now))
+  if (revision > feed.revision || !feed.usedAt || !wasSessionUsedRecently(feed.usedAt, now))
     await awaitWriteOrContinueInBackground(
       deps,
       recordFeedUse(deps.db, feed, {usedAt: now, digest, revision}).catch(() => {}),
@@ -81,7 +81,7 @@ export function feedRoutes(router: Routes, deps: Deps): void {
     // This uses `handle` instead of `run`, so that a duplicate submission is reported: the link cannot be shown a
     // second time.
     handle: ({id}, _, {version, ctx}) =>
-      transact(deps, callerWithSubmission(ctx), (tx) => createCalendarFeed(tx, id, version)),
+      transact(deps, getCallerWithSubmissionId(ctx), (tx) => createCalendarFeed(tx, id, version)),
     async respond({token}, _, ctx) {
       const link = `${getPublicBaseUrl(ctx, deps)}/calendar/${token}.ics`
       show(ctx, deps, 'calendar/feed', await feedPage(ctx, deps, initialFormState, link))

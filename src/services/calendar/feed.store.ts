@@ -39,7 +39,7 @@ export async function lockAccountFeed(db: Writer, accountId: string): Promise<Fe
 
 export const insertFeed = (db: Writer, feed: FeedTable) => db.insertInto('calendarFeed').values(feed).execute()
 
-export const changeFeed = (db: Writer, accountId: string, changes: Partial<FeedTable>) =>
+export const updateCalendarFeed = (db: Writer, accountId: string, changes: Partial<FeedTable>) =>
   db.updateTable('calendarFeed').set(changes).where('accountId', '=', accountId).execute()
 
 /**

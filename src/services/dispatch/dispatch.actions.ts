@@ -48,7 +48,7 @@ export async function requireSendableDocument(
  * Builds a string that changes whenever a document is reissued or emailed. The send form submits it, so that the server
  * can detect whether either has happened since the form was opened.
  */
-export const dispatchVersionStamp = (
+export const buildDispatchConcurrencyToken = (
   {name, label, edition}: OutgoingDocument,
   deliveries: readonly Delivery[],
 ): string => `${label} ${edition} ${deliveries.filter(({paper}) => paper === name).length}`
@@ -92,7 +92,7 @@ export async function sendDocumentByMail(
   const deps = {...all, db: tx.db}
   await (await loadDispatchSource(deps, of.subject))?.lock?.(tx, of.id)
   const paper = await requireSendableDocument(deps, tx.caller, of, name)
-  const stand = dispatchVersionStamp(paper, await listRecordDeliveries(tx.db, of))
+  const stand = buildDispatchConcurrencyToken(paper, await listRecordDeliveries(tx.db, of))
   const addressees = await resolveAddressees(deps, paper, input)
   if (input.stand !== null && input.stand !== stand) throw conflict('dispatch.problem.meanwhile')
   const {label, edition, unitId} = paper

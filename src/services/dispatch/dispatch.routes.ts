@@ -3,11 +3,11 @@ import {recordKinds, transact} from '#core'
 import {once} from '#lib'
 import {loadMailAddresses} from '#services/mail'
 import {sealTrail} from '#services/seals'
-import {type Ctx, callerWithSubmission, correctionReason, field, formGroup, type Routes, translatorFor} from '#web'
-import {optionalText, optionalTickedValues} from '#web/fields'
+import {type Ctx, correctionReason, field, formGroup, getCallerWithSubmissionId, type Routes, translatorFor} from '#web'
+import {optionalCheckboxValuesSchema, optionalText} from '#web/fields'
 import {buildEmailAttachmentsNotice, removeSecretEnclosures} from './attachment-plan.ts'
 import {
-  dispatchVersionStamp,
+  buildDispatchConcurrencyToken,
   preparePdfs,
   requireDelivery,
   requireSendableDocument,
@@ -29,7 +29,7 @@ export function dispatchRoutes(router: Routes, deps: Deps): void {
       return {record, name, read: once(() => readDispatch(ctx, deps, record, name))}
     },
     fields: {
-      accounts: field.custom({kind: 'checkboxes', optional: true}, optionalTickedValues()),
+      accounts: field.custom({kind: 'checkboxes', optional: true}, optionalCheckboxValuesSchema()),
       addresses: field.textarea(4000, {rows: 3, optional: true}),
       stand: field.hidden(optionalText(400)),
     },
@@ -66,7 +66,7 @@ export function dispatchRoutes(router: Routes, deps: Deps): void {
         callout: await buildEmailAttachmentsNotice(deps, removeSecretEnclosures(await paper.contentFor(null)), t),
         verb: t('dispatch.send'),
         back,
-        hidden: [{name: 'stand', value: dispatchVersionStamp(paper, links)}],
+        hidden: [{name: 'stand', value: buildDispatchConcurrencyToken(paper, links)}],
       }
     },
     view: 'dispatch/form',
@@ -78,7 +78,7 @@ export function dispatchRoutes(router: Routes, deps: Deps): void {
       const pdfs = await preparePdfs(deps, ctx.state.caller, record, name, input)
       return transact(
         deps,
-        callerWithSubmission(ctx),
+        getCallerWithSubmissionId(ctx),
         async (tx) => (await sendDocumentByMail(tx, deps, record, name, input, pdfs)).back,
       )
     },

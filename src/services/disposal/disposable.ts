@@ -13,7 +13,7 @@ export type EndedRecord = {id: string; reference: string; endedOn: Day}
  * A record's searchable content. `ids` are its own id and those of the records destroyed with it, and `words` is all
  * its text that may contain a name.
  */
-export type DisposableContent = {id: string; ids: string[]; words: (string | null)[]}
+export type DisposableRecordSearchContent = {id: string; ids: string[]; words: (string | null)[]}
 
 /** Returns all string values of a row, except the name of the officer who entered it. */
 export const extractRowTexts = (row: object): string[] =>
@@ -31,7 +31,7 @@ export type DisposableRecordType = {
    * and the user may read it.
    */
   numbered(db: Reader, ability: Ability, reference: string, today: Day): Promise<string | undefined>
-  contents(deps: {db: Reader; keys: Keys}, ids: string[]): Promise<DisposableContent[]>
+  contents(deps: {db: Reader; keys: Keys}, ids: string[]): Promise<DisposableRecordSearchContent[]>
   /**
    * Declares child records of another type (`kind`) that are destroyed together with these records. `of` returns the
    * child IDs for each parent ID. A parent cannot be destroyed while a child is under a legal hold or still within its
@@ -40,7 +40,7 @@ export type DisposableRecordType = {
   takes?: {kind: string; of(db: Reader, ids: string[]): Promise<Map<string, string[]>>}
   /** Locks the record, so that it cannot be reopened before it is destroyed. */
   lock(tx: Tx, id: string): Promise<unknown>
-  /** Deletes or blanks the record's rows, and calls `wipeServiceData` for the data that services store about them. */
+  /** Deletes or blanks the record's rows, and calls `wipeDataAttachedToRecords` for the data that services store about them. */
   destroy(tx: Tx, id: string): Promise<void>
 }
 

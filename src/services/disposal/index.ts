@@ -8,5 +8,10 @@ export {
   findDeletionMarker,
   findFirstYearWithDeletions,
 } from './deleted.store.ts'
-export {type DisposableContent, type DisposableRecordType, type EndedRecord, extractRowTexts} from './disposable.ts'
-export {assertRecordUnused, wipeEventPayloads, wipeServiceData} from './wipe.store.ts'
+export {
+  type DisposableRecordSearchContent,
+  type DisposableRecordType,
+  type EndedRecord,
+  extractRowTexts,
+} from './disposable.ts'
+export {assertRecordUnused, wipeDataAttachedToRecords, wipeEventPayloads} from './wipe.store.ts'

@@ -12,7 +12,11 @@ type Records = Readonly<Record<string, readonly string[]>>
  * audit events remain with their hashes, and each record that has events gets a final 'destroyed' event. Records in
  * `keepIssued` keep their issued documents.
  */
-export async function wipeServiceData(tx: Tx, records: Records, keepIssued: readonly string[] = []): Promise<void> {
+export async function wipeDataAttachedToRecords(
+  tx: Tx,
+  records: Records,
+  keepIssued: readonly string[] = [],
+): Promise<void> {
   await tx.flush()
   for (const [subject, ids] of Object.entries(records))
     await inBatches([...ids], async (some) => {

@@ -5,14 +5,19 @@ import {filesOfRecord} from '#services/files'
 import {bangkokDay, type Day} from '#thai'
 import {type Ctx, show} from '#web'
 import {emblemRecord} from './emblem/emblem.store.ts'
-import {withSignerNotes} from './layout/signer-notes.ts'
+import {withWarningsForSigner} from './layout/signer-notes.ts'
 import {blankStationery, readStationery, renderSheet, usesThaiDigits} from './layout/stationery.ts'
-import {type DocumentNote, type DocumentViewAndModel, sendSheet, wantsDocumentModel} from './show-document.ts'
+import {
+  type DocumentNote,
+  type DocumentViewAndModel,
+  isDocumentJsonRequested,
+  sendPrintOrWordDocument,
+} from './show-document.ts'
 
 export type DocumentAppearance = {stationery: typeof blankStationery; thaiDigits: boolean}
 
 /** Reads the stationery and digit settings in force on a date, together with the current emblem. */
-export const readAppearance = async (db: Reader, day: Day): Promise<DocumentAppearance> => ({
+export const readDocumentAppearanceSettings = async (db: Reader, day: Day): Promise<DocumentAppearance> => ({
   stationery: await readStationery(db, day),
   thaiDigits: await usesThaiDigits(db, day),
 })
@@ -22,14 +27,14 @@ export const readAppearance = async (db: Reader, day: Day): Promise<DocumentAppe
  * on the document's date, and the latest emblem uploaded by then.
  */
 export async function reconstructAppearance(db: Reader, day: Day): Promise<DocumentAppearance> {
-  const {stationery, thaiDigits} = await readAppearance(db, day)
+  const {stationery, thaiDigits} = await readDocumentAppearanceSettings(db, day)
   const emblems = await filesOfRecord(db, emblemRecord.subject, emblemRecord.subjectId)
   const emblemId = emblems.findLast(({storedAt}) => bangkokDay(storedAt) <= day)?.id ?? null
   return {stationery: {...stationery, emblemId}, thaiDigits}
 }
 
 /** Responds like `showDocument`, but with the given stationery and default digits. */
-export async function showWithAppearance(
+export async function showDocumentWithStationery(
   ctx: Ctx,
   deps: Deps,
   sheet: DocumentViewAndModel,
@@ -37,9 +42,9 @@ export async function showWithAppearance(
   notes: DocumentNote[],
 ) {
   const {view, model} = sheet
-  if (wantsDocumentModel(ctx)) return show(ctx, deps, view, model)
+  if (isDocumentJsonRequested(ctx)) return show(ctx, deps, view, model)
   const main = renderSheet(deps, view, model, {...blankStationery, ...appearance.stationery})
-  await sendSheet(ctx, deps, withSignerNotes(main, notes, true), model, {
+  await sendPrintOrWordDocument(ctx, deps, withWarningsForSigner(main, notes, true), model, {
     view,
     notes,
     thaiDigits: appearance.thaiDigits,

@@ -1,6 +1,6 @@
 // The body of an official document, as blocks that the partials of `views/partials/paper` show.
 import {z} from 'zod'
-import {frozenJsonReader} from '#lib'
+import {createImmutableJsonReader} from '#lib'
 
 const documentCellSchema = z.object({text: z.string(), number: z.boolean()})
 export type DocumentCell = z.infer<typeof documentCellSchema>
@@ -36,7 +36,7 @@ export const documentBodySchema = z.object({
 })
 export type DocumentBody = z.infer<typeof documentBodySchema>
 
-export const readDocumentBody = frozenJsonReader('document body', documentBodySchema)
+export const readDocumentBody = createImmutableJsonReader('document body', documentBodySchema)
 
 /**
  * Prepares blocks for the templates by adding the column heading to each table cell, because phones display cells

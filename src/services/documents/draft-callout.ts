@@ -1,5 +1,5 @@
 import type {Translate} from '#core'
-import {wordingPath} from './paths.ts'
+import {editDocumentWordingPath} from './paths.ts'
 
 /**
  * Builds the notice shown on forms that submit a document for approval or give it a number. It links to the wording
@@ -10,7 +10,7 @@ export const buildDraftLinksNotice = (t: Translate, name: string, subjectId: str
   title: t('wording.beforeSigning'),
   text: null,
   items: [
-    {text: t('wording.form.edit.title'), href: wordingPath(name, subjectId)},
+    {text: t('wording.form.edit.title'), href: editDocumentWordingPath(name, subjectId)},
     ...(printHref ? [{text: t('wording.printDraft'), href: printHref}] : []),
   ],
 })

@@ -2,7 +2,7 @@
 import type {Deps, Reader} from '#core'
 import type {Day} from '#thai'
 import {childElements, type DocumentElement, getNodeText, hasClass, hasSecrecyMark} from './elements.ts'
-import {readArchivedModel} from './frozen-content.ts'
+import {parseArchivedDocumentViewModel} from './frozen-content.ts'
 import {buildDocumentVerificationMark, type DocumentVerificationMark} from './imprint.ts'
 import {listDocumentEditions, loadDocumentEdition} from './issued.store.ts'
 import {blankStationery, defaultsToThaiDigits, prepareDocumentForOutput, renderSheet} from './layout/stationery.ts'
@@ -44,7 +44,9 @@ export const findLastEditionNumber = async (db: Reader, kind: string, id: string
 /** Loads the view model of a document's latest archived edition, or null if it has not been issued. */
 export async function loadLastEditionModel<Model>(db: Reader, kind: string, id: string): Promise<Model | null> {
   const edition = await findLastEditionNumber(db, kind, id)
-  return edition === 0 ? null : (readArchivedModel((await loadDocumentEdition(db, kind, id, edition)).model) as Model)
+  return edition === 0
+    ? null
+    : (parseArchivedDocumentViewModel((await loadDocumentEdition(db, kind, id, edition)).model) as Model)
 }
 
 type EnclosureOptions = {may?: (what: string) => boolean; fill?: RestrictedPassageTexts; withSeal?: boolean}
@@ -60,7 +62,7 @@ export async function loadIssuedEnclosure(
   {may = () => false, fill = {}, withSeal = false}: EnclosureOptions = {},
 ): Promise<Enclosure> {
   const row = await loadDocumentEdition(deps.db, kind, id, await findLastEditionNumber(deps.db, kind, id))
-  const {title} = readArchivedModel(row.model) as DocumentPage
+  const {title} = parseArchivedDocumentViewModel(row.model) as DocumentPage
   const sheet = fillRestrictedPassages(row.sheet, fill, escapeSheetText)
   const original = await findSignedOriginal(deps.db, row.id)
   const main = addRegistryNumberAndSignerRemark(parseSheet(redactPassages(sheet, may)), original)

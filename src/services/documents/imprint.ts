@@ -16,7 +16,7 @@ const thai = translator('th')
  * Builds the margin line that quotes an audit trail seal, which is a hash of all events up to some point. It uses the
  * seal that covers the document or event with this ID, and returns null if there is none.
  */
-export async function buildAuditHashMark(deps: Deps, id: string): Promise<DocumentVerificationMark | null> {
+export async function buildTrailSealMarginLine(deps: Deps, id: string): Promise<DocumentVerificationMark | null> {
   const seal = await getPrintableTrailSeal(deps, id)
   return seal ? {lines: [thai('print.seal', {seal})], check: null} : null
 }
@@ -31,7 +31,7 @@ export async function buildDocumentVerificationMark(
 ): Promise<DocumentVerificationMark | null> {
   // A document that was reconstructed later gets no imprint, because it may differ from what was issued.
   if (row.afterwards === 1) return null
-  const seal = withSeal ? await buildAuditHashMark(deps, row.id) : null
+  const seal = withSeal ? await buildTrailSealMarginLine(deps, row.id) : null
   // A confidential document gets no QR code, which would invite photographs and confirm a leaked copy as genuine.
   if (!site || hasSecrecyMark(main) || (await readSetting(deps.db, 'office.paperCode', deps.clock.today())) === 'off')
     return seal

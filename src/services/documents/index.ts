@@ -9,7 +9,12 @@ import {emblemPath} from './paths.ts'
 import {selectDefaultWordingIds} from './wording/wording.store.ts'
 
 export {qrPicture} from '#lib'
-export {type DocumentAppearance, readAppearance, reconstructAppearance, showWithAppearance} from './appearance.ts'
+export {
+  type DocumentAppearance,
+  readDocumentAppearanceSettings,
+  reconstructAppearance,
+  showDocumentWithStationery,
+} from './appearance.ts'
 export {
   blockToPlainLines,
   type DocumentBlock,
@@ -32,25 +37,25 @@ export {
   loadLastEditionModel,
   renderEnclosure,
 } from './enclosure.ts'
-export {parseArchivedLetterNumber, readArchivedModel, readSignatureLines} from './frozen-content.ts'
-export {buildAuditHashMark} from './imprint.ts'
+export {parseArchivedDocumentViewModel, parseArchivedLetterNumber, readSignatureLines} from './frozen-content.ts'
+export {buildTrailSealMarginLine} from './imprint.ts'
 export {listDocumentEditions, loadDocumentEdition, unarchivedDocumentsQuery} from './issued.store.ts'
 export {archiveIssuedDocument, showIssuedDocument} from './issued.ts'
 export {signerNote} from './layout/signer-notes.ts'
 export {emptyLayout} from './layout/stationery.ts'
 export {attachSignedOriginal, saveSignedOriginal} from './original/original.actions.ts'
-export {type OriginalInput, originalFields, scanKinds} from './original/original.fields.ts'
+export {originalFields, type SignedOriginalScanInput, scanKinds} from './original/original.fields.ts'
 export {deleteOriginal, findSignedOriginal, unarchivedDocumentType} from './original/original.store.ts'
 export {listDuplicateRegistryNumberQuestions} from './original/original.ts'
 export {
+  canEnterRegistryNumber,
   findArchivedMemorandumId,
   findRegistryNumber,
   findSignerChanges,
   type OriginalRegistration,
   saveRegistryNumberAndSignerChanges,
-  takesRegistryNumber,
 } from './original/registration.ts'
-export {originalPath, wordingPath} from './paths.ts'
+export {editDocumentWordingPath, signedOriginalPath} from './paths.ts'
 export {parseSheet, serialiseSheet} from './sheet-html.ts'
 export {
   buildOfficeWordFile,
@@ -68,9 +73,9 @@ export {
   applyWording,
   type BuiltDocument,
   type DocumentAuthorAccess,
+  type DocumentAuthorGuard,
   type DocumentTemplate,
   type NamedEntity,
-  type RequireAuthor,
 } from './template.ts'
 export {fillRestrictedPassagesInModel, markWithheld, redactModelPassages, redactPassages} from './withheld.ts'
 export {loadBodyWithCustomWording} from './wording/current-wording.ts'

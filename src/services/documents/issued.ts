@@ -7,38 +7,38 @@ import {newId, notFound, orNotFound, pluckIds} from '#lib'
 import type {Day} from '#thai'
 import {type Ctx, parseQueryParams, show, translatorFor} from '#web'
 import {newElement} from './elements.ts'
-import {readArchivedModel} from './frozen-content.ts'
+import {parseArchivedDocumentViewModel} from './frozen-content.ts'
 import {buildDocumentVerificationMark} from './imprint.ts'
 import {type EditionSummary, insertIssuedDocument, listDocumentEditions, loadDocumentEdition} from './issued.store.ts'
 import {insertPageMark} from './layout/draft-mark.ts'
 import {hasSameContent} from './layout/same-content.ts'
-import {withSignerNotes} from './layout/signer-notes.ts'
+import {withWarningsForSigner} from './layout/signer-notes.ts'
 import {
   blankStationery,
   defaultsToThaiDigits,
   readStationery,
   renderSheet,
   usesThaiDigits,
-  withDefaultDigits,
+  withDefaultNumeralStyle,
 } from './layout/stationery.ts'
 import {buildSignedOriginalNotes, sendEditionScan} from './original/original.page.ts'
 import {copyOriginal, findSignedOriginal} from './original/original.store.ts'
 import {
   addRegistryNumberAndSignerRemark,
+  canEditDocumentWording,
   canOpenEditionScan,
-  isRewordable,
   modelWithRegistryNumber,
 } from './original/original.ts'
-import {originalPath, wordingPath} from './paths.ts'
+import {editDocumentWordingPath, signedOriginalPath} from './paths.ts'
 import {type DocumentPeriod, periodLabel} from './period.ts'
 import {escapeSheetText, parseSheet, serialiseSheet} from './sheet-html.ts'
 import {
   currentPathWithQuery,
   type DocumentNote,
   type DocumentPage,
+  isDocumentJsonRequested,
   sendDocument,
-  sendSheet,
-  wantsDocumentModel,
+  sendPrintOrWordDocument,
 } from './show-document.ts'
 import {showWithSignedCopies} from './signed-copy/signed-copy.page.ts'
 import type {IssuedDocumentTable} from './tables.ts'
@@ -86,7 +86,7 @@ export async function archiveIssuedDocument(
     before && issued.isSamePaper
       ? await defaultsToThaiDigits(tx.db, parseSheet(before.sheet), before.issuedOn)
       : await usesThaiDigits(tx.db, issued.on)
-  const sheet = serialiseSheet(withDefaultDigits(main, thaiDigits))
+  const sheet = serialiseSheet(withDefaultNumeralStyle(main, thaiDigits))
   const id = newId()
   await insertIssuedDocument(tx.db, {
     id,
@@ -170,7 +170,7 @@ export async function showIssuedDocument(
   const {as} = parseQueryParams(ctx)
   const t = translatorFor(ctx)
   const author = (await form.requireAuthor?.(deps, deps.db, ctx.state.caller, subjectId).catch(nullIfRefused)) ?? null
-  const reword = {label: t('wording.form.edit.title'), href: wordingPath(form.name, subjectId)}
+  const reword = {label: t('wording.form.edit.title'), href: editDocumentWordingPath(form.name, subjectId)}
   if (!edition) {
     if (as === 'scan') throw notFound()
     const drawn = await applyWording(
@@ -197,17 +197,22 @@ export async function showIssuedDocument(
   const row = await loadDocumentEdition(deps.db, form.name, subjectId, edition.edition)
   if (as === 'scan') return sendEditionScan(ctx, deps, {template: form, row, author})
   const original = await findSignedOriginal(deps.db, row.id)
-  const model = shown(modelWithRegistryNumber(readArchivedModel(row.model) as DocumentPage, original))
-  if (wantsDocumentModel(ctx)) return show(ctx, deps, form.view, model)
+  const model = shown(modelWithRegistryNumber(parseArchivedDocumentViewModel(row.model) as DocumentPage, original))
+  if (isDocumentJsonRequested(ctx)) return show(ctx, deps, form.view, model)
   const notes = [
     ...(await buildSignedOriginalNotes(ctx, deps, {template: form, row, author}, editions)),
     ...since,
     ...(await listRenamingNotes(deps, row, t)),
     ...editionNotes(ctx, row, editions, t),
   ]
-  const recordOriginal = {label: t('original.form.record.title'), href: originalPath(form.name, subjectId, row.edition)}
+  const recordOriginal = {
+    label: t('original.form.record.title'),
+    href: signedOriginalPath(form.name, subjectId, row.edition),
+  }
   const actions = [
-    ...(author?.stage === 'unsigned' && (await isRewordable(deps.db, author.stage, editions.at(-1))) ? [reword] : []),
+    ...(author?.stage === 'unsigned' && (await canEditDocumentWording(deps.db, author.stage, editions.at(-1)))
+      ? [reword]
+      : []),
     ...(author && canOpenEditionScan(form, row, author) ? [recordOriginal] : []),
   ]
   const main = addRegistryNumberAndSignerRemark(
@@ -218,7 +223,12 @@ export async function showIssuedDocument(
   const imprint = await buildDocumentVerificationMark(deps, row, main, {site, withSeal})
   const {issuedOn} = row
   const stamped = stamp ? insertPageMark(main, newElement('p', 'draft-mark', stamp)) : main
-  await sendSheet(ctx, deps, withSignerNotes(stamped, notes, true), model, {notes, imprint, actions, issuedOn})
+  await sendPrintOrWordDocument(ctx, deps, withWarningsForSigner(stamped, notes, true), model, {
+    notes,
+    imprint,
+    actions,
+    issuedOn,
+  })
 }
 
 /** Notes on the people and units that were renamed since the document was issued. */

@@ -1,7 +1,7 @@
 // The dimensions of an official document in Word's units. The print page repeats them in views/assets/sheet*.css.
 
 /** Converts centimetres to twentieths of a point. */
-export const cm = (length: number): number => Math.round((length * 1440) / 2.54)
+export const cmToTwips = (length: number): number => Math.round((length * 1440) / 2.54)
 
 export const a4 = {width: 11906, height: 16838}
 
@@ -9,14 +9,21 @@ export const a4 = {width: 11906, height: 16838}
  * The portrait page margins from the guide to typing official letters (คำอธิบายการพิมพ์หนังสือราชการ): 3 cm on the
  * left, where holes are punched, and 2 cm on the right.
  */
-export const portraitMargins = {top: cm(2.5), right: cm(2), bottom: cm(2), left: cm(3), header: cm(1.25), footer: cm(1)}
+export const portraitMargins = {
+  top: cmToTwips(2.5),
+  right: cmToTwips(2),
+  bottom: cmToTwips(2),
+  left: cmToTwips(3),
+  header: cmToTwips(1.25),
+  footer: cmToTwips(1),
+}
 export const landscapeMargins = {
-  top: cm(1.25),
-  right: cm(1.25),
-  bottom: cm(1.25),
-  left: cm(1.25),
-  header: cm(0.6),
-  footer: cm(0.6),
+  top: cmToTwips(1.25),
+  right: cmToTwips(1.25),
+  bottom: cmToTwips(1.25),
+  left: cmToTwips(1.25),
+  header: cmToTwips(0.6),
+  footer: cmToTwips(0.6),
 }
 
 /** The width available for text. */
@@ -24,11 +31,11 @@ export const portraitTextWidth = a4.width - portraitMargins.left - portraitMargi
 export const landscapeTextWidth = a4.height - landscapeMargins.left - landscapeMargins.right
 
 /** The first-line indent (ย่อหน้า) of a paragraph in an official letter. */
-export const firstLineIndent = cm(2.5)
+export const firstLineIndent = cmToTwips(2.5)
 
 /** The height of the Garuda emblem on a letter, order or announcement. A memorandum uses `memoEmblemHeight`. */
-export const letterEmblemHeight = cm(3)
-export const memoEmblemHeight = cm(1.5)
+export const letterEmblemHeight = cmToTwips(3)
+export const memoEmblemHeight = cmToTwips(1.5)
 
 /** Font sizes in half-points. */
 export const fontSizes = {

@@ -2,9 +2,10 @@
  * Returns the path of the wording editor. `name` identifies a template or another editable document, such as an
  * approval request.
  */
-export const wordingPath = (name: string, subjectId: string): string => `/documents/${name}/${subjectId}/wording`
+export const editDocumentWordingPath = (name: string, subjectId: string): string =>
+  `/documents/${name}/${subjectId}/wording`
 
-export const originalPath = (name: string, subjectId: string, edition: number | string): string =>
+export const signedOriginalPath = (name: string, subjectId: string, edition: number | string): string =>
   `/documents/${name}/${subjectId}/originals/${edition}`
 
 export const signedCopiesPath = (name: string, subjectId: string): string =>

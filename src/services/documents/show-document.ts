@@ -7,7 +7,7 @@ import {childElements, type DocumentElement, type DocumentNode, hasSecrecyMark, 
 import type {DocumentVerificationMark} from './imprint.ts'
 import {hasSignatureLine, withDraftMark, withoutDraftMark} from './layout/draft-mark.ts'
 import {restartPageNumbersPerDocument} from './layout/page-numbers.ts'
-import {type DocumentNote, withSignerNotes} from './layout/signer-notes.ts'
+import {type DocumentNote, withWarningsForSigner} from './layout/signer-notes.ts'
 import {
   blankStationery,
   defaultsToThaiDigits,
@@ -45,7 +45,7 @@ function addCellLabels(node: DocumentElement, above: readonly string[] = []): Do
 export const wordMediaType = 'application/vnd.openxmlformats-officedocument.wordprocessingml.document'
 
 /** Whether the request asks for a document's view model as JSON, instead of its page or Word file. */
-export const wantsDocumentModel = (ctx: Ctx): boolean => parseQueryParams(ctx).as !== 'word' && wantsJson(ctx)
+export const isDocumentJsonRequested = (ctx: Ctx): boolean => parseQueryParams(ctx).as !== 'word' && wantsJson(ctx)
 
 /** A page in `layouts/sheet`. `back` is the page its reader came from; the title also names the file. */
 export type DocumentPage = Page & {
@@ -97,17 +97,17 @@ export async function showCombinedDocuments(
   notes: DocumentNote[] = [],
 ) {
   const [{view, model}, ...others] = sheets
-  if (others.length === 0 || wantsDocumentModel(ctx)) return showDocument(ctx, deps, view, model, notes)
+  if (others.length === 0 || isDocumentJsonRequested(ctx)) return showDocument(ctx, deps, view, model, notes)
   const stationery = await readStationery(deps.db, deps.clock.today())
   const read = (sheet: DocumentViewAndModel) => renderSheet(deps, sheet.view, sheet.model, stationery)
-  const main = withSignerNotes(read(sheets[0]), notes)
+  const main = withWarningsForSigner(read(sheets[0]), notes)
   main.classes.push('together')
   for (const other of others) {
     // A landscape part needs no page break, because it already ends its page.
     if (!childElements(main).at(-1)?.classes.includes('sheet-wide')) main.children.push(pageBreak)
     main.children.push(...childElements(read(other)).filter(({tag}) => tag !== 'h1'))
   }
-  await sendSheet(ctx, deps, main, model, {notes})
+  await sendPrintOrWordDocument(ctx, deps, main, model, {notes})
 }
 
 const secretTitle = 'เอกสารลับ'
@@ -139,21 +139,25 @@ export async function sendDocument(
   model: DocumentPage,
   {isDraft = false, ...extras}: Extras & {isDraft?: boolean},
 ): Promise<void> {
-  if (wantsDocumentModel(ctx)) return show(ctx, deps, view, model)
+  if (isDocumentJsonRequested(ctx)) return show(ctx, deps, view, model)
   const stationery = await readStationery(deps.db, deps.clock.today())
-  const main = withSignerNotes(renderSheet(deps, view, model, stationery), extras.notes)
-  if (!isDraft || !hasSignatureLine(main)) return sendSheet(ctx, deps, main, model, {...extras, view})
+  const main = withWarningsForSigner(renderSheet(deps, view, model, stationery), extras.notes)
+  if (!isDraft || !hasSignatureLine(main)) return sendPrintOrWordDocument(ctx, deps, main, model, {...extras, view})
   const isClean = parseQueryParams(ctx).copy === 'clean'
   const otherCopy = {
     label: translatorFor(ctx)(isClean ? 'print.draftCopy' : 'print.cleanCopy'),
     href: currentPathWithQuery(ctx, {copy: isClean ? null : 'clean'}),
   }
   const actions = [otherCopy, ...(extras.actions ?? [])]
-  await sendSheet(ctx, deps, isClean ? withoutDraftMark(main) : withDraftMark(main), model, {...extras, view, actions})
+  await sendPrintOrWordDocument(ctx, deps, isClean ? withoutDraftMark(main) : withDraftMark(main), model, {
+    ...extras,
+    view,
+    actions,
+  })
 }
 
 /** Sends a rendered or archived document as a print page or a Word file. */
-export async function sendSheet(
+export async function sendPrintOrWordDocument(
   ctx: Ctx,
   deps: Deps,
   main: DocumentElement,

@@ -2,7 +2,7 @@
 
 import {z} from 'zod'
 import type {Caller, Deps, Reader, Tx} from '#core'
-import {frozenJsonReader, type Message, Refusal} from '#lib'
+import {createImmutableJsonReader, type Message, Refusal} from '#lib'
 import type {Day} from '#thai'
 import {toDocumentView} from './body.ts'
 import {listDocumentEditions, type UnarchivedDocument} from './issued.store.ts'
@@ -17,7 +17,7 @@ import type {Wording} from './wording/wording.ts'
 const namedSchema = z.object({kind: z.string(), id: z.string(), name: z.string()})
 export type NamedEntity = z.infer<typeof namedSchema>
 
-export const readNamedRecords = frozenJsonReader('named records', z.array(namedSchema))
+export const readNamedRecords = createImmutableJsonReader('named records', z.array(namedSchema))
 
 export type BuiltDocument<Model extends DocumentPage = DocumentPage> = {
   model: Model
@@ -76,7 +76,12 @@ export type DocumentAuthorAccess = {
  * Checks that the caller is an author of the document, and returns the author's rights.
  * @throws Refusal not-found or forbidden otherwise
  */
-export type RequireAuthor = (deps: Deps, db: Reader, caller: Caller, subjectId: string) => Promise<DocumentAuthorAccess>
+export type DocumentAuthorGuard = (
+  deps: Deps,
+  db: Reader,
+  caller: Caller,
+  subjectId: string,
+) => Promise<DocumentAuthorAccess>
 
 /** A kind of document that is issued. */
 export type DocumentTemplate = {
@@ -103,7 +108,7 @@ export type DocumentTemplate = {
   /** For a report that carries a balance forward: proposes the closing balance that a signed copy records. */
   readClosingBalance?(db: Reader, subjectId: string, day: Day): Promise<ClosingBalance>
   /** Lets the document's authors reword it and record its signed original. */
-  requireAuthor?: RequireAuthor
+  requireAuthor?: DocumentAuthorGuard
   /**
    * Saves the registry number and date in the module's own record, and archives a new edition that shows them. If this
    * hook is omitted, they are stored beside the existing archived edition.

@@ -7,9 +7,9 @@ import type {JobRunner} from '#services/jobs'
 import {
   type ExportFileFormat,
   mediaTypes,
-  type Sheet,
   type SheetLoader,
   type SheetQuery,
+  type SpreadsheetExport,
   streamSheetChunks,
 } from '#services/lists'
 import {readSetting} from '#services/settings'
@@ -58,7 +58,7 @@ export const createExportJob =
     })
   }
 
-const progressMessage = ({name, count: of}: Sheet, count: number): Message =>
+const progressMessage = ({name, count: of}: SpreadsheetExport, count: number): Message =>
   of === null
     ? {key: 'export.writing', values: {name, count}}
     : {key: 'export.writingOf', values: {name, count, of: Math.max(of, count)}}

@@ -86,7 +86,7 @@ export async function deleteFiles(db: Writer, ids: string[]): Promise<void> {
 }
 
 /** Locks and returns a record's unencrypted files, so that concurrent transactions cannot encrypt a file twice. */
-export const lockPlainFiles = (db: Writer, subject: string, subjectId: string): Promise<FileTable[]> =>
+export const lockUnencryptedFiles = (db: Writer, subject: string, subjectId: string): Promise<FileTable[]> =>
   lockRow(
     db,
     db
@@ -111,7 +111,7 @@ const attachments = (db: Reader, subject: string) =>
   db.selectFrom('event').where('event.subject', '=', subject).where('event.type', '=', 'files.file.attached')
 
 /** Whether the record's history shows the name of a file, which may have been removed since. */
-export async function historyShowsFileNames(db: Reader, subject: string, subjectId: string): Promise<boolean> {
+export async function hasFileNamesInHistory(db: Reader, subject: string, subjectId: string): Promise<boolean> {
   const event = await attachments(db, subject)
     .innerJoin('eventPayload', 'eventPayload.eventId', 'event.id')
     .select('event.id')
@@ -126,13 +126,16 @@ export async function historyShowsFileNames(db: Reader, subject: string, subject
 export const recordsWithFiles = (db: Reader, subject: string) =>
   attachments(db, subject).select(['subjectId', 'unitId']).distinct().execute()
 
-export type Rendition = Omit<RenditionTable, 'text' | 'searchText'>
+export type FileConversionMetadata = Omit<RenditionTable, 'text' | 'searchText'>
 
 /**
  * Loads the stored result of extracting each file's pages (its rendition), keyed by file ID. Files that have not been
  * processed yet are omitted.
  */
-export async function loadRenditions(db: Reader, files: readonly {id: string}[]): Promise<Map<string, Rendition>> {
+export async function loadRenditions(
+  db: Reader,
+  files: readonly {id: string}[],
+): Promise<Map<string, FileConversionMetadata>> {
   if (files.length === 0) return new Map()
   const ids = files.map(({id}) => id)
   const rows = await db

@@ -15,7 +15,7 @@ export {
 export {
   type CleanedUpload,
   cleanUploads,
-  hasNeutralName,
+  hasAnonymisedFileName,
   quarantineUncleanFiles,
   validateUploads,
 } from './clean/index.ts'
@@ -43,11 +43,11 @@ export {
 } from './file.page.ts'
 export {
   deleteFiles,
+  type FileConversionMetadata,
   fileById,
   filesOfRecord,
   filesOfRecords,
   loadRenditions,
-  type Rendition,
   setFileCategory,
 } from './file.store.ts'
 export {fileLimitMiddleware} from './file-limit.ts'

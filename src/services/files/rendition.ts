@@ -18,10 +18,10 @@ import {
 import {
   addRendition,
   deleteRendition,
+  type FileConversionMetadata,
   insertFileChunk,
   loadRenditions,
   lockFileRow,
-  type Rendition,
   readFileChunk,
 } from './file.store.ts'
 import type {FileTable} from './tables.ts'
@@ -104,7 +104,7 @@ function splitIntoBatches(files: readonly FileTable[]): FileTable[][] {
 }
 
 async function renderBatch(deps: Deps, caller: Caller, batch: FileTable[], {stored}: RenderHooks, dueBy?: string) {
-  const isDue = (old?: Rendition) => !old || (dueBy && old.retryAt && old.retryAt <= dueBy)
+  const isDue = (old?: FileConversionMetadata) => !old || (dueBy && old.retryAt && old.retryAt <= dueBy)
   const known = await loadRenditions(deps.db, batch)
   const sources = new Map<FileTable, Source>()
   for (const file of batch) if (isDue(known.get(file.id))) sources.set(file, await loadSource(deps, file))
@@ -145,13 +145,17 @@ async function loadSource(deps: Deps, file: FileTable): Promise<Source> {
   return typeof pdf === 'string' ? pdf : {kind: 'pdf', bytes: new Uint8Array(pdf)}
 }
 
-type RenderResult = Pick<Rendition, 'outcome' | 'retryAt' | 'failures'> & {
+type RenderResult = Pick<FileConversionMetadata, 'outcome' | 'retryAt' | 'failures'> & {
   pages?: number
   text?: string
   converted?: Uint8Array
 }
 
-function buildFailedResult({config, clock}: Deps, reason: ConversionFailure | 'other', old?: Rendition): RenderResult {
+function buildFailedResult(
+  {config, clock}: Deps,
+  reason: ConversionFailure | 'other',
+  old?: FileConversionMetadata,
+): RenderResult {
   if (reason === 'other' || reason === 'unfaithful' || reason === 'linked') return {outcome: reason}
   const failures = (old?.failures ?? 0) + (reason === 'failed' ? 1 : 0)
   if (failures >= maxFailures) return {outcome: 'unfaithful', failures}
@@ -225,5 +229,8 @@ export async function loadConvertedPdf({db, keys}: Pick<Deps, 'db' | 'keys'>, fi
 /**
  * Loads the PDF or image that shows a file's pages into a dedicated buffer. Returns null if it can no longer be read.
  */
-export const loadRenditionBytes = (deps: Pick<Deps, 'db' | 'keys'>, file: FileTable, {outcome}: Rendition) =>
-  (outcome === 'converted' ? loadConvertedPdf(deps, file) : readWholeFile(deps, file.id)).catch(nullIfUnreadable)
+export const loadRenditionBytes = (
+  deps: Pick<Deps, 'db' | 'keys'>,
+  file: FileTable,
+  {outcome}: FileConversionMetadata,
+) => (outcome === 'converted' ? loadConvertedPdf(deps, file) : readWholeFile(deps, file.id)).catch(nullIfUnreadable)

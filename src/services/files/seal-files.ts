@@ -16,8 +16,8 @@ import type {JobRunner} from '#services/jobs'
 import {chunkEncryptionContext, encryptFileName, encryptFileTitle, type NewFile} from './file.actions.ts'
 import {
   clearRenditionText,
-  historyShowsFileNames,
-  lockPlainFiles,
+  hasFileNamesInHistory,
+  lockUnencryptedFiles,
   markFileSealed,
   readFileChunk,
   recordsWithFiles,
@@ -60,8 +60,8 @@ export type FileOwner = Pick<NewFile, 'subject' | 'subjectId'> & {unitId: string
  */
 export async function encryptRecordFiles(tx: Tx, keys: Pick<Keys, 'file'>, owner: FileOwner): Promise<void> {
   const {subject, subjectId, unitId} = owner
-  const files = await lockPlainFiles(tx.db, subject, subjectId)
-  if (files.length === 0 && !(await historyShowsFileNames(tx.db, subject, subjectId))) return
+  const files = await lockUnencryptedFiles(tx.db, subject, subjectId)
+  if (files.length === 0 && !(await hasFileNamesInHistory(tx.db, subject, subjectId))) return
   for (const file of files) await sealFile(tx, keys, file)
   tx.record({type: 'files.file.sealed', subject, subjectId, unitId})
 }

@@ -19,31 +19,31 @@ import {conflict, forbidden, pluckIds, Refusal} from '#lib'
 import {findAccountActor} from '#services/accounts'
 import {deleteFiles, filesOfRecord, readFilesAsUploads, storeFile} from '#services/files'
 import type {Day} from '#thai'
-import {type Ctx, callerWithSubmission, redirectAfterChange, replayFormSubmission, type Upload} from '#web'
-import {filterVisibleComparisons, listPendingComparisons, loadComparisonForm} from './comparison.store.ts'
+import {type Ctx, getCallerWithSubmissionId, redirectAfterChange, replayFormSubmission, type Upload} from '#web'
+import {filterVisibleComparisons, listPendingComparisons, loadFormAwaitingComparison} from './comparison.store.ts'
 import {
   type ComparisonTable,
   comparisonPath,
   comparisonSubject,
-  type ExcludedComparers,
-  fallbackComparerRole,
+  type ExcludedScanVerifiers,
+  fallbackScanVerifierRole,
   paperComparisonRows,
-  type SignatureClaim,
   type StoredForm,
-  sameUnitRoles,
+  sameUnitRoleGroups,
+  type UnverifiedPaperSignature,
 } from './comparison.ts'
 import type {PersonIdentity} from './signer.ts'
 
 type EntryToCompare = Pick<ComparisonTable, 'act' | 'label' | 'subject' | 'subjectId' | 'unitId' | 'href'> & {
   isSecret: boolean
   concerned: readonly PersonIdentity[]
-  claim: SignatureClaim
+  claim: UnverifiedPaperSignature
 }
 
 const entriesToCompare = new WeakMap<Writer, EntryToCompare[]>()
 
 /**
- * The scan comparisons that are being confirmed right now. `confirmComparison` resubmits a stored form with a new actor
+ * The scan comparisons that are being confirmed right now. `confirmScanComparison` resubmits a stored form with a new actor
  * object for the user who entered the form, and that object is the key. The user's ordinary requests have other actor
  * objects, so they are never mistaken for a confirmation.
  */
@@ -111,7 +111,7 @@ function hashEntries(matters: readonly EntryToCompare[]): string {
  * rolls the transaction back. On confirmation, it closes the comparison. As a transaction listener, it runs only after
  * the form has passed its own checks.
  */
-export const comparisonGuardListener: Listener = {
+export const scanVerificationGuardListener: Listener = {
   async listen(tx) {
     const matters = entriesToCompare.get(tx.db)
     const confirmed = confirmations.get(tx.actor)
@@ -122,21 +122,21 @@ export const comparisonGuardListener: Listener = {
     // Listeners may run several times in one transaction. An empty list means that this listener has already run.
     if (matters?.length === 0) return
     entriesToCompare.set(tx.db, [])
-    const {digest} = await closeComparison(tx, confirmed.id, 'confirmed', {closedByName: confirmed.name})
+    const {digest} = await closeScanComparison(tx, confirmed.id, 'confirmed', {closedByName: confirmed.name})
     if (matters && hashEntries(matters) !== digest) throw conflict('decision.problem.changedSince')
     await tx.flush()
   },
 }
 
 /** Middleware that stores a form which needs a second person's comparison, and redirects to the comparison's page. */
-export const comparisonMiddleware: NonNullable<Module['middleware']> = (deps) => async (request, next) => {
+export const secondPersonComparisonMiddleware: NonNullable<Module['middleware']> = (deps) => async (request, next) => {
   try {
     await next()
   } catch (error) {
     if (!(error instanceof NotCompared)) throw error
     const ctx = request as Ctx
     if (ctx.state.caller.actor.token) throw forbidden('token.refused.closed')
-    const location = await transact(deps, callerWithSubmission(ctx), (tx) =>
+    const location = await transact(deps, getCallerWithSubmissionId(ctx), (tx) =>
       storeComparison(tx, deps, ctx, error.matters),
     )
     await redirectAfterChange(ctx, location, {key: 'paperComparison.stored'})
@@ -153,13 +153,13 @@ async function storeComparison(tx: Tx, {keys}: Deps, {url, state}: Ctx, matters:
   const recordedBy = accountId ?? ''
   const digest = hashEntries(matters)
   for (const {id} of await listPendingComparisons(tx.db, {recordedBy, digest}))
-    await closeComparison(tx, id, 'withdrawn')
-  const roles = sameUnitRoles.filter((team) => hasRole(tx.actor, ...team)).flat()
-  if (!isSecret || !hasRole(tx.actor, 'chief-auditor')) roles.push(fallbackComparerRole)
+    await closeScanComparison(tx, id, 'withdrawn')
+  const roles = sameUnitRoleGroups.filter((team) => hasRole(tx.actor, ...team)).flat()
+  if (!isSecret || !hasRole(tx.actor, 'chief-auditor')) roles.push(fallbackScanVerifierRole)
   const excluded = JSON.stringify({
     people: [{accountId, officialId, name}, ...concerned],
     roles,
-  } satisfies ExcludedComparers)
+  } satisfies ExcludedScanVerifiers)
   const row = {...about, signer: claim.signer, doneOn: claim.doneOn, secret: Number(isSecret), digest, excluded}
   const id = await paperComparisonRows.add(
     tx,
@@ -182,7 +182,7 @@ type Closing = Partial<Pick<ComparisonTable, 'closedByName' | 'reason'>>
  * must check the permission.
  * @throws Refusal conflict if the comparison is already closed
  */
-export async function closeComparison(tx: Tx, id: string, state: ComparisonTable['state'], more: Closing = {}) {
+export async function closeScanComparison(tx: Tx, id: string, state: ComparisonTable['state'], more: Closing = {}) {
   const row = await paperComparisonRows.locked(tx, id, null)
   if (row.state !== 'waiting') throw conflict('paperComparison.problem.closed')
   await paperComparisonRows.change(tx, row, {state, closedOn: tx.today, closedByName: tx.actor.name, ...more}, state)
@@ -195,13 +195,13 @@ export async function closeComparison(tx: Tx, id: string, state: ComparisonTable
  * permission.
  * @throws Refusal conflict if the form would no longer be accepted
  */
-export async function confirmComparison(
+export async function confirmScanComparison(
   ctx: Ctx,
   deps: Deps,
   {id, recordedBy, recordedOn, state}: ComparisonTable,
 ): Promise<void> {
   if (state !== 'waiting') throw conflict('paperComparison.problem.closed')
-  const form = await loadComparisonForm(deps, id)
+  const form = await loadFormAwaitingComparison(deps, id)
   const actor = await findAccountActor(deps.db, recordedBy, deps.clock.today())
   if (!form || !actor) throw conflict('paperComparison.problem.overtaken')
   confirmations.set(actor, {id, recordedOn, name: ctx.state.caller.actor.name})

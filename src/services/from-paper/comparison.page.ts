@@ -8,22 +8,22 @@ import {callout, fact, type PanelLoader} from '#web'
 import {
   filterVisibleComparisons,
   listScanVerifierNames,
-  loadComparisonForm,
+  loadFormAwaitingComparison,
   selectPaperComparisons,
 } from './comparison.store.ts'
 import {
   type ComparisonTable,
   comparisonPath,
-  comparisonsPath,
-  type SignatureClaim,
   type StoredForm,
+  scanComparisonsPath,
+  type UnverifiedPaperSignature,
 } from './comparison.ts'
 
 export type VisibleComparison = Awaited<ReturnType<typeof filterVisibleComparisons>>[number]
 
 const tones = {waiting: 'attention', confirmed: 'good', rejected: 'attention', withdrawn: 'neutral'} as const
 
-export const comparisonBadge = ({state}: ComparisonTable, t: Translate) => ({
+export const scanComparisonStatusBadge = ({state}: ComparisonTable, t: Translate) => ({
   tone: tones[state],
   label: t(`paperComparison.state.${state}`),
 })
@@ -33,7 +33,7 @@ export const listComparisonScanIds = ({uploads, claims}: StoredForm): string[] =
 ]
 
 function claimFacts(
-  {signer, unverified, doneOn, paperNumber, facts}: SignatureClaim,
+  {signer, unverified, doneOn, paperNumber, facts}: UnverifiedPaperSignature,
   seesPaper: boolean,
   t: Translate,
 ) {
@@ -72,7 +72,7 @@ async function statusText(deps: Deps, row: VisibleComparison, t: Translate): Pro
 
 export async function comparisonPage(deps: Deps, row: VisibleComparison, t: Translate) {
   const {id, seesPaper, seesScans, state} = row
-  const form = await loadComparisonForm(deps, id)
+  const form = await loadFormAwaitingComparison(deps, id)
   const files = await Promise.all(
     (form && seesScans ? listComparisonScanIds(form) : []).map((each) => fileById(deps.db, each)),
   )
@@ -82,7 +82,7 @@ export async function comparisonPage(deps: Deps, row: VisibleComparison, t: Tran
   claims.at(-1)?.facts.push(...signerChangesFacts(form, seesScans, t))
   return {
     lead: t('paperRecord.panel.recorded', {day: row.recordedOn, name: row.recordedByName}),
-    badge: comparisonBadge(row, t),
+    badge: scanComparisonStatusBadge(row, t),
     status: callout('info', null, await statusText(deps, row, t)),
     claims,
     document: (seesPaper && form?.claims.at(-1)?.document) || null,
@@ -109,7 +109,7 @@ export async function listScanComparisonTasks(deps: Deps, caller: Caller): Promi
   const task = (key: string, state: string, isOwnSide: boolean, more: Partial<Task>): Task[] => {
     const [first, ...others] = rows.filter((row) => row.state === state && (isOwnSide ? !row.mayCompare : row.isAsked))
     if (!first) return []
-    const href = others.length === 0 && !first.secret ? comparisonPath(first.id) : comparisonsPath
+    const href = others.length === 0 && !first.secret ? comparisonPath(first.id) : scanComparisonsPath
     const news = {latest: first.recordedAt, unlisted: first.secret === 1}
     return [{label: {key}, about: {key: 'paperComparison.many'}, count: others.length + 1, href, ...news, ...more}]
   }

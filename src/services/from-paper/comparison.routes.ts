@@ -1,17 +1,22 @@
 import {type Deps, transact} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {fileById, sendFile} from '#services/files'
-import {listRoutes, plainList} from '#services/lists'
-import {type Ctx, callerWithSubmission, field, formGroup, type Routes, translatorFor} from '#web'
+import {defineSimpleListPage, listRoutes} from '#services/lists'
+import {type Ctx, field, formGroup, getCallerWithSubmissionId, type Routes, translatorFor} from '#web'
 import {buildFieldError} from '#web/fields'
-import {closeComparison, confirmComparison} from './comparison.actions.ts'
-import {comparisonBadge, comparisonPage, listComparisonScanIds, type VisibleComparison} from './comparison.page.ts'
-import {filterVisibleComparisons, loadComparisonForm, selectPaperComparisons} from './comparison.store.ts'
-import {comparisonPath, comparisonsPath} from './comparison.ts'
+import {closeScanComparison, confirmScanComparison} from './comparison.actions.ts'
+import {
+  comparisonPage,
+  listComparisonScanIds,
+  scanComparisonStatusBadge,
+  type VisibleComparison,
+} from './comparison.page.ts'
+import {filterVisibleComparisons, loadFormAwaitingComparison, selectPaperComparisons} from './comparison.store.ts'
+import {comparisonPath, scanComparisonsPath} from './comparison.ts'
 
 const comparisonList = (deps: Deps) =>
-  plainList(deps, {
-    path: comparisonsPath,
+  defineSimpleListPage(deps, {
+    path: scanComparisonsPath,
     messages: 'paperComparison',
     lead: 'paperComparison.lead',
     allows: () => true,
@@ -20,7 +25,14 @@ const comparisonList = (deps: Deps) =>
       rows.sort((one, other) => Number(other.state === 'waiting') - Number(one.state === 'waiting'))
       return rows.slice(offset, offset + limit).map((row) => {
         const {id, label, signer, doneOn, recordedByName: recordedBy} = row
-        return {href: comparisonPath(id), name: t(label), signer, doneOn, recordedBy, badge: comparisonBadge(row, t)}
+        return {
+          href: comparisonPath(id),
+          name: t(label),
+          signer,
+          doneOn,
+          recordedBy,
+          badge: scanComparisonStatusBadge(row, t),
+        }
       })
     },
     columns: [
@@ -53,7 +65,7 @@ export function comparisonRoutes(router: Routes, deps: Deps): void {
   listRoutes(router, deps, comparisonList(deps))
   const one = comparisonPath(':id')
   router.get(`${one}/files/:file`, async (ctx) => {
-    const form = await loadComparisonForm(deps, (await loadComparison(ctx, deps, 'seesScans')).id)
+    const form = await loadFormAwaitingComparison(deps, (await loadComparison(ctx, deps, 'seesScans')).id)
     const id = String(ctx.params.file)
     const file = form && listComparisonScanIds(form).includes(id) && (await fileById(deps.db, id))
     if (!file) throw notFound()
@@ -61,7 +73,7 @@ export function comparisonRoutes(router: Routes, deps: Deps): void {
   })
   const form = formGroup<VisibleComparison>(router, deps, {
     messages: 'paperComparison',
-    above: (_, t) => [{label: t('paperComparison.many'), href: comparisonsPath}],
+    above: (_, t) => [{label: t('paperComparison.many'), href: scanComparisonsPath}],
   })
   form('answer', {
     path: one,
@@ -76,8 +88,9 @@ export function comparisonRoutes(router: Routes, deps: Deps): void {
     check: ({outcome, reason}) =>
       outcome === 'rejected' && reason === null ? [buildFieldError('reason', 'form.required')] : [],
     async handle(row, {outcome, reason}, {ctx}) {
-      if (outcome === 'confirmed') await confirmComparison(ctx, deps, row)
-      else await transact(deps, callerWithSubmission(ctx), (tx) => closeComparison(tx, row.id, outcome, {reason}))
+      if (outcome === 'confirmed') await confirmScanComparison(ctx, deps, row)
+      else
+        await transact(deps, getCallerWithSubmissionId(ctx), (tx) => closeScanComparison(tx, row.id, outcome, {reason}))
       return outcome
     },
     flash: (outcome) => `paperComparison.state.${outcome}`,
@@ -85,7 +98,7 @@ export function comparisonRoutes(router: Routes, deps: Deps): void {
   form('withdrawal', {
     path: `${one}/withdrawal`,
     load: (ctx: Ctx) => loadComparison(ctx, deps, 'isTypist'),
-    run: (tx, {id}) => closeComparison(tx, id, 'withdrawn'),
+    run: (tx, {id}) => closeScanComparison(tx, id, 'withdrawn'),
     flash: 'paperComparison.state.withdrawn',
   })
 }

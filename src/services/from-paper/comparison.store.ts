@@ -7,7 +7,7 @@ import {findReadableRecordIds} from '#services/history'
 import {mentionsName} from '#thai'
 import {
   type ComparisonTable,
-  fallbackComparerRole,
+  fallbackScanVerifierRole,
   type StoredForm,
   scanVerifierRoles,
   usualScanVerifierRoles,
@@ -24,7 +24,7 @@ export const listPendingComparisons = (db: Reader, columns: Partial<ComparisonTa
     .execute()
 
 /** Loads the form stored for a comparison. Returns null if it has been deleted or its encryption key is lost. */
-export async function loadComparisonForm(deps: Deps, id: string): Promise<StoredForm | null> {
+export async function loadFormAwaitingComparison(deps: Deps, id: string): Promise<StoredForm | null> {
   const bytes = await readWholeFile(deps, id).catch(nullIfUnreadable)
   return bytes && readJson<StoredForm>(Buffer.from(bytes).toString())
 }
@@ -43,9 +43,9 @@ async function canReadRecord(deps: Deps, caller: Caller, row: ComparisonTable): 
 async function comparingRole({db}: Deps, {actor, ability}: Caller, {excluded, unitId}: ComparisonTable) {
   const {people, roles} = readJson(excluded)
   if (!canSome(ability, 'compare', 'PaperRecord') || people.some((each) => isSamePerson(each, actor))) return undefined
-  const isInTeam = hasRole(actor, ...roles.filter((each) => each !== fallbackComparerRole))
+  const isInTeam = hasRole(actor, ...roles.filter((each) => each !== fallbackScanVerifierRole))
   const role = scanVerifierRoles.find(
-    (each) => hasRole(actor, each) && (each === fallbackComparerRole ? !isInTeam : !roles.includes(each)),
+    (each) => hasRole(actor, each) && (each === fallbackScanVerifierRole ? !isInTeam : !roles.includes(each)),
   )
   if (!role || !(await isTrustedVerifier(db, actor))) return undefined
   const unit = await db.selectFrom('unit').select('provinceId').where('id', '=', unitId).executeTakeFirst()

@@ -6,11 +6,11 @@ import {overseerRoles} from '#services/alerts'
 import type {Day} from '#thai'
 import type {RequestState} from '#web'
 import {lateEntriesPath, type PaperDocumentDetails} from './paper-record.ts'
-import type {DocumentInterests, PersonIdentity} from './signer.ts'
+import type {DocumentInterestedParties, PersonIdentity} from './signer.ts'
 
 /**
  * A form that needs a second person to verify its scan. `label` is a message key, `digest` is a hash of the form's
- * signature claims, and `excluded` is an `ExcludedComparers` as JSON.
+ * signature claims, and `excluded` is an `ExcludedScanVerifiers` as JSON.
  */
 export type ComparisonTable = {
   id: string
@@ -24,7 +24,7 @@ export type ComparisonTable = {
   digest: string
   signer: string | null
   doneOn: Day
-  excluded: Json<ExcludedComparers>
+  excluded: Json<ExcludedScanVerifiers>
   recordedBy: string
   recordedByName: string
   recordedOn: Day
@@ -53,8 +53,8 @@ declare module '#core' {
 }
 
 export const comparisonSubject = 'PaperComparison'
-export const comparisonsPath = `${lateEntriesPath}/comparisons`
-export const comparisonPath = (id: string): string => `${comparisonsPath}/${id}`
+export const scanComparisonsPath = `${lateEntriesPath}/comparisons`
+export const comparisonPath = (id: string): string => `${scanComparisonsPath}/${id}`
 
 export const paperComparisonRows = withEvents('paperComparison', {
   subject: comparisonSubject,
@@ -84,7 +84,7 @@ export const usualScanVerifierRoles = [...overseerRoles, 'deputy-governor'] as c
  * The role that verifies a scan as a last resort. In the smallest office, no one else is left when one of the two
  * oversight officers records a matter that concerns the other.
  */
-export const fallbackComparerRole = 'committee-secretary'
+export const fallbackScanVerifierRole = 'committee-secretary'
 
 /**
  * The roles that may verify a scan. If the verifier has to be someone without normal access to the document, the roles
@@ -96,24 +96,28 @@ export const scanVerifierRoles = [
   'head-of-office',
   'deputy-governor',
   'governor',
-  fallbackComparerRole,
+  fallbackScanVerifierRole,
 ] as const satisfies Role[]
 
 /** Groups of roles that work in the same unit. A unit's head cannot be the second person for the unit's own staff. */
-export const sameUnitRoles: Role[][] = [
+export const sameUnitRoleGroups: Role[][] = [
   ['hr-head', 'hr-officer'],
   ['chief-auditor', 'auditor'],
 ]
 
 /**
- * The people and roles that cannot be the second person. If `roles` includes `fallbackComparerRole`, that role is asked
+ * The people and roles that cannot be the second person. If `roles` includes `fallbackScanVerifierRole`, that role is asked
  * only when no one else is left.
  */
-export type ExcludedComparers = {people: PersonIdentity[]; roles: Role[]}
+export type ExcludedScanVerifiers = {people: PersonIdentity[]; roles: Role[]}
 
 /** The details of one signature on paper, as entered by the recording user and not yet verified. */
-export type SignatureClaim = PaperDocumentDetails &
-  Required<Pick<DocumentInterests, 'facts'>> & {unverified: boolean; document: object | undefined; fileIds: string[]}
+export type UnverifiedPaperSignature = PaperDocumentDetails &
+  Required<Pick<DocumentInterestedParties, 'facts'>> & {
+    unverified: boolean
+    document: object | undefined
+    fileIds: string[]
+  }
 
 /**
  * A submitted form that awaits verification, stored as an encrypted file with the comparison's id. `uploads` lists the
@@ -123,5 +127,5 @@ export type StoredForm = {
   url: string
   body: RequestState['body']
   uploads: {field: string; id: string}[]
-  claims: SignatureClaim[]
+  claims: UnverifiedPaperSignature[]
 }

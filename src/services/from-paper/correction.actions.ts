@@ -10,7 +10,7 @@ import {
   storeScans,
   toPaperEventFields,
 } from './paper-record.actions.ts'
-import {entriesWithScan, lockPaperEntry, updatePaperEntry} from './paper-record.store.ts'
+import {listPaperEntriesSharingScan, lockPaperEntry, updatePaperEntry} from './paper-record.store.ts'
 import {
   buildPaperEvent,
   loadOnPaperHandler,
@@ -55,7 +55,7 @@ async function replaceWrongScans(tx: Tx, deps: Deps, entry: PaperRecordTable, in
   const replaced = (row: PaperRecordTable) =>
     JSON.stringify([...parseScanIds(row).filter((id) => !wrongScans.includes(id)), ...added])
   for (const fileId of wrongScans)
-    for (const other of await entriesWithScan(tx.db, entry, fileId))
+    for (const other of await listPaperEntriesSharingScan(tx.db, entry, fileId))
       if (other.id !== entry.id) await updatePaperEntry(tx.db, other, {scans: replaced(other)})
   return replaced(entry)
 }

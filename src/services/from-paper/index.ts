@@ -2,9 +2,9 @@
 // actual date, document number, signer and scans.
 
 import {canSome, hasRole, type Module} from '#core'
-import {comparisonGuardListener, comparisonMiddleware} from './comparison.actions.ts'
+import {scanVerificationGuardListener, secondPersonComparisonMiddleware} from './comparison.actions.ts'
 import {comparisonPanels, listScanComparisonTasks} from './comparison.page.ts'
-import {comparisonsPath, scanVerifierRoles, usualScanVerifierRoles} from './comparison.ts'
+import {scanComparisonsPath, scanVerifierRoles, usualScanVerifierRoles} from './comparison.ts'
 import {recordBackdatedEntries} from './paper-record.actions.ts'
 import {loadPaperEntryPanels} from './paper-record.panel.ts'
 import {findAnyPaperEntry, hasEntrySignedBy} from './paper-record.store.ts'
@@ -14,16 +14,22 @@ export {assertNoPendingComparison, getFormEntryDate} from './comparison.actions.
 export {comparisonPanels} from './comparison.page.ts'
 export {
   assertActionDateNotInFuture,
+  logBackdatedActionForAuditors,
   markFromPaper,
-  noteLateEntry,
-  noteSignature,
+  recordSignatureWithoutPageNotice,
   removeScans,
   replacePaperEntry,
   restoreLatestPaperEntry,
   withdrawPaperEntries,
   withdrawSignatures,
 } from './paper-record.actions.ts'
-export {buildScanOptions, paperFields, requiredScansField, scanKinds, wrongScansField} from './paper-record.fields.ts'
+export {
+  buildScanOptions,
+  commonPaperRecordFields,
+  mistakenlyAttachedScansField,
+  requiredScansField,
+  scanKinds,
+} from './paper-record.fields.ts'
 export {listPaperEntries} from './paper-record.store.ts'
 export type {
   OnPaperHandler,
@@ -37,13 +43,13 @@ export {buildRecordingContext} from './signature.actions.ts'
 export {createSignerSuggestions, loadSignerNotes, type SignerNotes, signerWidget} from './signer.page.ts'
 export {
   type AuthorisedSigner,
-  type DocumentInterests,
+  type DocumentInterestedParties,
   findSignerConflict,
   hasInterestInDocument,
   identifySigner,
   isSamePerson,
   type PersonIdentity,
-  type RecordingContext,
+  type SignerCheckContext,
   type SigningPolicy,
 } from './signer.ts'
 
@@ -60,8 +66,8 @@ export const fromPaper: Module = {
     allow('compare', 'PaperRecord', {provinceId: {$in: provinces(...scanVerifierRoles)}})
   },
   onPastDays: recordBackdatedEntries,
-  listeners: [comparisonGuardListener],
-  middleware: comparisonMiddleware,
+  listeners: [scanVerificationGuardListener],
+  middleware: secondPersonComparisonMiddleware,
   tasks: [{concerns: ({actor}) => actor.grants.length > 0, read: listScanComparisonTasks}],
   async panels(deps, caller, record, lang) {
     if ((await findAnyPaperEntry(deps.db, {id: record.id})).length === 0) return []
@@ -88,7 +94,7 @@ export const fromPaper: Module = {
     },
     {
       label: 'paperComparison.many',
-      href: comparisonsPath,
+      href: scanComparisonsPath,
       group: 'office',
       order: 5,
       hidden: 'when-empty',

@@ -2,11 +2,11 @@
 // signer.
 
 import {type Ability, canSome, type Deps, recordKinds, type Translate} from '#core'
-import {applyDisclosureRules, type DisclosedRow, describeEventType, loadDisclosedNames} from '#services/history'
-import {plainList} from '#services/lists'
+import {applyDisclosureRules, describeEventType, loadDisclosedNames, type RowWithAccessLevel} from '#services/history'
+import {defineSimpleListPage} from '#services/lists'
 import {daysBetween} from '#thai'
-import {type Ctx, type PageReader, parseQueryParams, withQuery} from '#web'
-import {selectEntriesSignedBy, selectOverseenEntries} from './paper-record.store.ts'
+import {type Ctx, type PageViewerContext, parseQueryParams, withQuery} from '#web'
+import {selectEntriesSignedBy, selectLateEntriesForOversight} from './paper-record.store.ts'
 import {
   entriesSignedByMePath,
   lateEntriesPath,
@@ -16,7 +16,7 @@ import {
 } from './paper-record.ts'
 import {formatSignerNote} from './signer.page.ts'
 
-type Range = {offset: number; limit: number; over: number; query: ReturnType<typeof selectOverseenEntries>}
+type Range = {offset: number; limit: number; over: number; query: ReturnType<typeof selectLateEntriesForOversight>}
 
 const batchSize = 500
 
@@ -31,7 +31,7 @@ const countDelayDays = ({doneOn, recordedOn}: PaperRecordTable): number => daysB
  * page would reveal that they exist.
  */
 async function loadVisibleEntries(deps: Deps, ability: Ability, {offset, limit, over, query}: Range) {
-  const found: DisclosedRow<PaperRecordTable>[] = []
+  const found: RowWithAccessLevel<PaperRecordTable>[] = []
   for (let read = 0; ; read += batchSize) {
     const batch = await query.limit(batchSize).offset(read).execute()
     const entries = batch.filter((entry) => over === 0 || countDelayDays(entry) > over)
@@ -50,7 +50,7 @@ const actText = async (deps: Deps, entry: PaperRecordTable, t: Translate): Promi
  * Builds the rows of the list. For a record that the auditor may not read, a row shows the record type, the dates, the
  * signer and the recording user, but does not identify the record.
  */
-async function buildLateEntryRows(deps: Deps, {ability, lang, t}: PageReader, range: Range) {
+async function buildLateEntryRows(deps: Deps, {ability, lang, t}: PageViewerContext, range: Range) {
   const entries = await loadVisibleEntries(deps, ability, range)
   const names = await loadDisclosedNames(deps, entries, lang)
   const items = entries.map(async ({access, ...entry}) => {
@@ -85,7 +85,7 @@ async function buildLateEntryRows(deps: Deps, {ability, lang, t}: PageReader, ra
 }
 
 export const lateEntryList = (deps: Deps, {isOwn = false} = {}) =>
-  plainList(deps, {
+  defineSimpleListPage(deps, {
     path: isOwn ? entriesSignedByMePath : lateEntriesPath,
     messages: isOwn ? 'paperRecord.mine' : 'paperRecord',
     head: 'paperRecord.one',
@@ -94,7 +94,7 @@ export const lateEntryList = (deps: Deps, {isOwn = false} = {}) =>
     items(reader, range, ctx) {
       const query = isOwn
         ? selectEntriesSignedBy(deps.db, ctx.state.caller.actor)
-        : selectOverseenEntries(deps.db, reader.ability)
+        : selectLateEntriesForOversight(deps.db, reader.ability)
       return buildLateEntryRows(deps, reader, {...range, query, over: readDelayFilter(ctx)})
     },
     place: ({t}, _, ctx) => ({

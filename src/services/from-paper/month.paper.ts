@@ -6,12 +6,12 @@ import {notFound} from '#lib'
 import {alertRows, listReadableAlerts} from '#services/alerts'
 import {showDocument} from '#services/documents'
 import {filesOfRecord} from '#services/files'
-import {applyDisclosureRules, type DisclosedRow, loadDisclosedNames} from '#services/history'
+import {applyDisclosureRules, loadDisclosedNames, type RowWithAccessLevel} from '#services/history'
 import {readSetting} from '#services/settings'
 import {addDays, type Day, formatDay, formatMonth} from '#thai'
 import {type Ctx, parseQueryParams, translatorFor} from '#web'
 import {selectPaperComparisons} from './comparison.store.ts'
-import {selectOverseenEntries, selectOverseenUnits} from './paper-record.store.ts'
+import {selectLateEntriesForOversight, selectOverseenUnits} from './paper-record.store.ts'
 import {
   lateEntriesPath,
   loadOnPaperHandler,
@@ -29,13 +29,16 @@ const formatShortDate = (day: Day) => formatDay(day, 'th', 'numeric')
  * Marks the rows about secret records so that they are printed without details. Many people handle the sheet, so this
  * applies even if the user who prints it may read those records.
  */
-async function markSecretRows<Row extends {subject: string; subjectId: string}>(deps: Deps, rows: DisclosedRow<Row>[]) {
+async function markSecretRows<Row extends {subject: string; subjectId: string}>(
+  deps: Deps,
+  rows: RowWithAccessLevel<Row>[],
+) {
   for (const row of rows)
     if (await recordKinds(deps).get(row.subject)?.isSecret?.(deps, row.subjectId)) row.access = 'secret'
   return rows
 }
 
-async function signatureRow(deps: Deps, entry: DisclosedRow<PaperRecordTable>, name: string | undefined) {
+async function signatureRow(deps: Deps, entry: RowWithAccessLevel<PaperRecordTable>, name: string | undefined) {
   const {access, subject, subjectId, paperNumber: number, withdrawnOn: day, doneOn} = entry
   const marked = (act: string) => (day ? t('paperRecord.withdrawnOn', {act, day}) : act)
   if (access === 'secret') return [marked(t('paperRecord.secret')), formatShortDate(doneOn), t('paperRecord.withheld')]
@@ -54,7 +57,7 @@ async function signatureRow(deps: Deps, entry: DisclosedRow<PaperRecordTable>, n
 }
 
 /** Builds one section for each signer, starting with the people who signed as the governor. */
-async function signatureSections(deps: Deps, entries: DisclosedRow<PaperRecordTable>[]) {
+async function signatureSections(deps: Deps, entries: RowWithAccessLevel<PaperRecordTable>[]) {
   if (entries.length === 0) return [section('paperRecord.month.none', heads, [])]
   const names = await loadDisclosedNames(deps, entries, 'th')
   const rank = ({signerOffice}: PaperRecordTable) => Number(signerOffice !== 'governor')
@@ -111,7 +114,7 @@ export async function showMonthlySignatureSheet(ctx: Ctx, deps: Deps): Promise<v
   const first = `${month}-01`
   if (!canSome(ability, 'list', 'PaperRecord') || !/^20\d\d-(0[1-9]|1[0-2])$/.test(month) || first > today)
     throw notFound()
-  const signed = selectOverseenEntries(deps.db, ability)
+  const signed = selectLateEntriesForOversight(deps.db, ability)
     .where('signer', 'is not', null)
     .where('recordedOn', 'like', `${month}-%`)
   const all = await markSecretRows(deps, await applyDisclosureRules(deps, ability, await signed.execute()))

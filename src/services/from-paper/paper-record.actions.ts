@@ -119,7 +119,7 @@ export async function markFromPaper(
  * `markFromPaper`, but the record's page is not marked.
  * @throws Refusal invalid for an unauthorised signer
  */
-export async function noteSignature(
+export async function recordSignatureWithoutPageNotice(
   tx: Tx,
   deps: Deps,
   act: string,
@@ -156,7 +156,7 @@ export async function replacePaperEntry(tx: Tx, deps: Deps, entry: PaperRecordTa
   tx.record({...buildPaperEvent('corrected', next), after: toPaperEventFields(next), reason, ...(alert && {alert})})
 }
 
-/** Withdraws the entries that `noteSignature` created. Called when a record's signature is retracted or corrected. */
+/** Withdraws the entries that `recordSignatureWithoutPageNotice` created. Called when a record's signature is retracted or corrected. */
 export async function withdrawSignatures(tx: Tx, {subjectId, partId}: Omit<PaperEntryTarget, 'unitId'>): Promise<void> {
   for (const entry of await listPaperSignatures(tx.db, [subjectId]))
     if (!entry.fromPaper && (partId === undefined || entry.partId === partId))
@@ -168,7 +168,13 @@ export async function withdrawSignatures(tx: Tx, {subjectId, partId}: Omit<Paper
  * typed into a `field.actDay` form field are listed automatically, so call this only for other dates, such as imported
  * ones.
  */
-export async function noteLateEntry(tx: Tx, deps: Deps, act: string, on: PaperEntryTarget, doneOn: Day): Promise<void> {
+export async function logBackdatedActionForAuditors(
+  tx: Tx,
+  deps: Deps,
+  act: string,
+  on: PaperEntryTarget,
+  doneOn: Day,
+): Promise<void> {
   if (doneOn >= tx.today) return
   const {subject} = await loadOnPaperHandler(deps.modules, act)
   const entry = newEntry(tx, act, {...on, subject}, {doneOn, paperNumber: null, signer: null})

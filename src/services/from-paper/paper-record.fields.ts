@@ -2,7 +2,7 @@ import {z} from 'zod'
 import {buildAcceptAttribute} from '#lib/file-kinds'
 import {scanKinds} from '#services/documents'
 import {field, type Upload} from '#web'
-import {optionalTickedValues} from '#web/fields'
+import {optionalCheckboxValuesSchema} from '#web/fields'
 
 /** The upload field for scans or photographs of a document. */
 export {scanKinds}
@@ -13,7 +13,7 @@ const scans = field.files({label: 'paperRecord.field.scans', accept: buildAccept
  * The fields shared by all forms that record an action done on paper. The user is asked to confirm a date that is about
  * a year old or older, because its year is probably mistyped.
  */
-export const paperFields = {
+export const commonPaperRecordFields = {
   doneOn: field.date({label: 'paperRecord.field.doneOn', help: 'paperRecord.help.doneOn', usualWithin: 330}),
   paperNumber: field.text(100, {label: 'paperRecord.field.paperNumber', optional: true, width: 'medium'}),
   signer: field.text(200, {label: 'paperRecord.field.signer'}),
@@ -30,9 +30,9 @@ export const requiredScansField = field.custom(
 )
 
 /** The field that selects scans attached by mistake. `buildScanOptions` supplies its options. */
-export const wrongScansField = field.custom(
+export const mistakenlyAttachedScansField = field.custom(
   {kind: 'checkboxes', label: 'paperRecord.field.wrongScans', help: 'paperRecord.help.wrongScans', optional: true},
-  optionalTickedValues(),
+  optionalCheckboxValuesSchema(),
 )
 
 export const buildScanOptions = (files: readonly {id: string; name: string}[]) =>

@@ -4,12 +4,12 @@ import {type Deps, recordKinds, type Translate} from '#core'
 import {conflict, notFound, orNotFound} from '#lib'
 import {listFileViews} from '#services/files'
 import {listRoutes} from '#services/lists'
-import {type Ctx, correctionReason, type DefinePages, field, formGroup} from '#web'
+import {type Ctx, correctionReason, field, formGroup, type PageRouteRegistrar} from '#web'
 import {comparisonRoutes} from './comparison.routes.ts'
 import {correctPaperEntry, requireEditablePaperAction, withdrawPaperEntry} from './correction.actions.ts'
 import {lateEntryList} from './late-entries.routes.ts'
 import {showMonthlySignatureSheet} from './month.paper.ts'
-import {buildScanOptions, paperFields, wrongScansField} from './paper-record.fields.ts'
+import {buildScanOptions, commonPaperRecordFields, mistakenlyAttachedScansField} from './paper-record.fields.ts'
 import {paperEntryById} from './paper-record.store.ts'
 import {loadPaperEntryLabel, monthlySignatureSheetPath, paperEntryPath, parseScanIds} from './paper-record.ts'
 import {createSignerSuggestions} from './signer.page.ts'
@@ -29,7 +29,7 @@ async function loadEntry(deps: Deps, {params, state}: Ctx) {
 
 type LoadedEntry = Awaited<ReturnType<typeof loadEntry>>
 
-export const paperRecordRoutes: DefinePages = (router, deps) => {
+export const paperRecordRoutes: PageRouteRegistrar = (router, deps) => {
   listRoutes(router, deps, lateEntryList(deps))
   listRoutes(router, deps, lateEntryList(deps, {isOwn: true}))
   router.get(monthlySignatureSheetPath, (ctx) => showMonthlySignatureSheet(ctx, deps))
@@ -52,12 +52,12 @@ export const paperRecordRoutes: DefinePages = (router, deps) => {
     ...common,
     path: `${paperEntryPath(':id')}/correction`,
     fields: {
-      ...paperFields,
+      ...commonPaperRecordFields,
       signer: field.text(200, {optional: true}),
-      wrongScans: wrongScansField,
+      wrongScans: mistakenlyAttachedScansField,
       reason: field.textarea(2000, {optional: true, help: true, rows: 2}),
     },
-    adapt: ({entry}) => (entry.signer === null ? {} : {signer: paperFields.signer}),
+    adapt: ({entry}) => (entry.signer === null ? {} : {signer: commonPaperRecordFields.signer}),
     async widgets({entry}, t, ctx) {
       const offered = await createSignerSuggestions(deps, entry.act)({...entry, id: entry.subjectId}, t, ctx)
       const files = await listFileViews(deps, entry.subject, entry.subjectId, t)

@@ -38,7 +38,7 @@ export const findLatestPaperEntry = (db: Reader, {subject, id}: {subject: string
     .executeTakeFirst()
 
 /** Lists the entries that share a scan. One document can concern several records. */
-export const entriesWithScan = (db: Reader, {act}: PaperRecordTable, fileId: string) =>
+export const listPaperEntriesSharingScan = (db: Reader, {act}: PaperRecordTable, fileId: string) =>
   db.selectFrom('paperRecord').selectAll().where('act', '=', act).where('scans', 'like', `%"${fileId}"%`).execute()
 
 /** The signatures on these records that are not withdrawn. */
@@ -68,7 +68,7 @@ export const selectOverseenUnits = (db: Reader, ability: Ability) =>
 /**
  * Selects the entries that were recorded late, from paper or in a signer's name, in the units that the user oversees.
  */
-export function selectOverseenEntries(db: Reader, ability: Ability) {
+export function selectLateEntriesForOversight(db: Reader, ability: Ability) {
   return selectNewestFirst(db)
     .where((where) => where('unitId', 'is', null).or('unitId', 'in', selectOverseenUnits(db, ability)))
     .where((where) =>

@@ -3,8 +3,8 @@
 import type {Ability, Caller, Deps, Module, Office, Reader, Translate, Tx} from '#core'
 import {type Json, type Message, readJson} from '#lib'
 import type {Day} from '#thai'
-import type {Consequence, Upload} from '#web'
-import type {RecordingContext, SigningPolicy} from './signer.ts'
+import type {LabelledDerivedValue, Upload} from '#web'
+import type {SignerCheckContext, SigningPolicy} from './signer.ts'
 
 /**
  * The database row for an action that was done on paper or entered after its date.
@@ -74,7 +74,7 @@ export type OnPaperHandler = {
   /** The record's subject type. Anyone who may read the record also sees the entry and its scans. */
   subject: string
   /** Returns a more specific `label` for one record. The label must not reveal the record's content. */
-  labelOf?(deps: Pick<RecordingContext, 'db' | 'modules'>, subjectId: string): Promise<string | undefined>
+  labelOf?(deps: Pick<SignerCheckContext, 'db' | 'modules'>, subjectId: string): Promise<string | undefined>
   /**
    * Returns a title by which the signer can recognise the document on the monthly sheet. The user who prints the sheet
    * may have no access to the record.
@@ -84,7 +84,7 @@ export type OnPaperHandler = {
    * Returns the signing policy: who may sign the paper document, and who has a personal interest in it. Every action
    * with a signer needs a policy, either declared here or passed in when the action is recorded.
    */
-  power?(typing: RecordingContext, on: PaperEntryTarget): Promise<SigningPolicy>
+  power?(typing: SignerCheckContext, on: PaperEntryTarget): Promise<SigningPolicy>
   /**
    * Returns whether the caller may read the item to which a scan comparison is attached (`SigningPolicy.about`). Needed
    * only if that item is not a registered record type, and so has no standard access check.
@@ -107,7 +107,7 @@ export type OnPaperHandler = {
    * Lists the values that are derived from this paper entry. Before a correction or withdrawal is saved, the user is
    * shown which of these values would change.
    */
-  follows?(db: Reader, entry: PaperRecordTable, t: Translate): Promise<Consequence[]>
+  follows?(db: Reader, entry: PaperRecordTable, t: Translate): Promise<LabelledDerivedValue[]>
 }
 
 export async function loadOnPaperHandler(modules: readonly Module[], name: string): Promise<OnPaperHandler> {
@@ -117,7 +117,7 @@ export async function loadOnPaperHandler(modules: readonly Module[], name: strin
 }
 
 export async function loadPaperEntryLabel(
-  deps: Pick<RecordingContext, 'db' | 'modules'>,
+  deps: Pick<SignerCheckContext, 'db' | 'modules'>,
   {act, subjectId}: PaperRecordTable,
 ) {
   const {label, labelOf} = await loadOnPaperHandler(deps.modules, act)

@@ -9,11 +9,11 @@ import {
   type AuthorisedSigner,
   hasInterestInDocument,
   identifySigner,
-  type RecordingContext,
+  type SignerCheckContext,
   type SigningPolicy,
 } from './signer.ts'
 
-export const buildRecordingContext = ({db, actor}: Tx, deps: Deps): RecordingContext => ({...deps, db, actor})
+export const buildRecordingContext = ({db, actor}: Tx, deps: Deps): SignerCheckContext => ({...deps, db, actor})
 
 export type SignerOptions = {
   /**

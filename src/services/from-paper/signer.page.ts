@@ -5,13 +5,13 @@ import type {Ctx} from '#web'
 import {thaiDate} from '#web/fields'
 import {listPaperSignatures} from './paper-record.store.ts'
 import {loadOnPaperHandler, type PaperRecordTable} from './paper-record.ts'
-import {findSignerConflict, isSamePerson, type RecordingContext, type SigningPolicy} from './signer.ts'
+import {findSignerConflict, isSamePerson, type SignerCheckContext, type SigningPolicy} from './signer.ts'
 
 /**
  * Builds the widget that suggests signer names. Until a date is entered, it suggests the authorised signers of today
  * and of the past year.
  */
-export async function signerWidget({actor, clock}: RecordingContext, power: SigningPolicy, typedDay?: unknown) {
+export async function signerWidget({actor, clock}: SignerCheckContext, power: SigningPolicy, typedDay?: unknown) {
   if (power.isOutside) return {}
   const day = thaiDate().safeParse(typedDay).data
   const days = day ? [day] : [0, -120, -365].map((back) => addDays(clock.today(), back))
@@ -27,7 +27,7 @@ export async function signerWidget({actor, clock}: RecordingContext, power: Sign
 }
 
 /**
- * Creates the `widgets` callback that suggests signer names in a form with `paperFields`. The handler named by `act`
+ * Creates the `widgets` callback that suggests signer names in a form with `commonPaperRecordFields`. The handler named by `act`
  * must define its signing policy (`power`). The callback receives no `id` if the form creates the record.
  */
 export const createSignerSuggestions =

@@ -23,10 +23,10 @@ export type AuthorisedSigner = PersonIdentity & {
  * The user who records a document, and the dependencies needed to check its signer. Inside a transaction, `db` is the
  * transaction's connection.
  */
-export type RecordingContext = Pick<Deps, 'abilityOf' | 'modules' | 'clock'> & {db: Reader; actor: Actor}
+export type SignerCheckContext = Pick<Deps, 'abilityOf' | 'modules' | 'clock'> & {db: Reader; actor: Actor}
 
 /** The people who have an interest in a document, and the details that a second person needs to verify its scan. */
-export type DocumentInterests = {
+export type DocumentInterestedParties = {
   /**
    * The people whom the document concerns. They may neither sign nor verify it, and if they record it, a second person
    * must verify it.
@@ -68,7 +68,7 @@ export type DocumentInterests = {
   about?: {subject: string; subjectId: string; href: string}
 }
 
-export type SigningPolicy = DocumentInterests & {
+export type SigningPolicy = DocumentInterestedParties & {
   /** Lists the people authorised to sign on a date, the usual signer first. */
   holders(day: Day): Promise<AuthorisedSigner[]>
   /** If the head of this agency on that date is unknown, any of its officials is accepted as an unverified signer. */
@@ -92,9 +92,9 @@ export function isSamePerson(one: PersonIdentity, other: PersonIdentity): boolea
   return one.officialId && other.officialId ? one.officialId === other.officialId : isSameName(one.name, other.name)
 }
 
-const listInterestedPeople = ({concerned = [], listed = []}: DocumentInterests) => [...concerned, ...listed]
+const listInterestedPeople = ({concerned = [], listed = []}: DocumentInterestedParties) => [...concerned, ...listed]
 
-export const hasInterestInDocument = (actor: PersonIdentity, stake: DocumentInterests): boolean =>
+export const hasInterestInDocument = (actor: PersonIdentity, stake: DocumentInterestedParties): boolean =>
   stake.isOwnMatter === true || listInterestedPeople(stake).some((each) => isSamePerson(each, actor))
 
 /**
@@ -118,7 +118,7 @@ export type SignerIdentification = {holder?: AuthorisedSigner; problem?: Message
 
 /** Identifies the person behind an entered name, and checks that they were authorised to sign on that date. */
 export async function identifySigner(
-  typing: RecordingContext,
+  typing: SignerCheckContext,
   power: SigningPolicy,
   typed: string,
   day: Day,

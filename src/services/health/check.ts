@@ -17,9 +17,9 @@ export type HealthCheckReport = {name: string; ok: boolean; pending: boolean; ca
 
 export const needsAttention = ({ok, pending}: HealthCheckReport): boolean => !ok && !pending
 
-export type CheckStatus = 'ok' | Caveat | 'pending' | 'fault'
+export type HealthCheckStatus = 'ok' | Caveat | 'pending' | 'fault'
 
-export function statusOfCheck({ok, pending, caveat}: HealthCheckReport): CheckStatus {
+export function statusOfCheck({ok, pending, caveat}: HealthCheckReport): HealthCheckStatus {
   if (ok) return caveat ?? 'ok'
   return pending ? 'pending' : 'fault'
 }

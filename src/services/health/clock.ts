@@ -12,12 +12,12 @@ import {
   translator,
 } from '#core'
 import {
-  clockDriftMs,
   dayMs,
   hasClockLeapt,
   hasClockLeaptSince,
-  isBuddhistClock,
+  isClockInBuddhistEra,
   type Message,
+  maxBackwardClockJumpMs,
   minuteMs,
   setTrustedTime,
   trustedNow,
@@ -55,7 +55,7 @@ export async function evaluateSystemClock(db: Reader): Promise<string | null> {
     // The trusted time is saved only once a minute, so the newest audit event may be slightly later. Continue from that
     // event's time, so that new events sort after it.
     const newest = (await findLastEventTime(db)) ?? last
-    setTrustedTime(1 + (newest > last && newest < last + clockDriftMs ? newest : last))
+    setTrustedTime(1 + (newest > last && newest < last + maxBackwardClockJumpMs ? newest : last))
   }
   return stored
 }
@@ -101,12 +101,12 @@ export const getSystemAndTrustedTime = () => ({
 
 export function findBuddhistYearProblem(): Message | null {
   const year = new Date().getFullYear()
-  return isBuddhistClock() ? {key: 'health.clock.era', values: {year: `${year}`, meant: `${year - 543}`}} : null
+  return isClockInBuddhistEra() ? {key: 'health.clock.era', values: {year: `${year}`, meant: `${year - 543}`}} : null
 }
 
 /** Returns a message that explains the clock problem and its remedy, or null if the clock is trusted. */
 export function findSystemClockProblem(): Message | null {
-  if (isBuddhistClock()) return findBuddhistYearProblem()
+  if (isClockInBuddhistEra()) return findBuddhistYearProblem()
   const how = {path: clockPath, command: `${cliCommand} clock confirm YYYY-MM-DD`}
   return hasClockLeapt() ? {key: 'health.clock.leapt', values: {...getSystemAndTrustedTime(), ...how}} : null
 }

@@ -5,7 +5,7 @@ import {formatFileSize} from '#services/files'
 import {countJobsByState, formatJobFailure, jobRow, listUnfinishedJobs} from '#services/jobs'
 import {type Ctx, fact, field, formGroup, formModel, pageHead, type Routes, show, translatorFor} from '#web'
 import manifest from '../../../package.json' with {type: 'json'}
-import {type CheckStatus, type HealthCheckReport, needsAttention, statusOfCheck} from './check.ts'
+import {type HealthCheckReport, type HealthCheckStatus, needsAttention, statusOfCheck} from './check.ts'
 import {runHealthChecks} from './checks.ts'
 import {confirmSystemDate} from './clock.actions.ts'
 import {clockPath, findBuddhistYearProblem, getSystemAndTrustedTime} from './clock.ts'
@@ -120,7 +120,7 @@ function summariseChecks(checks: HealthCheckReport[], t: Translate): string {
   return t(pending ? 'health.unproven' : 'health.well')
 }
 
-const badges: Record<CheckStatus, {key: string; tone: string}> = {
+const badges: Record<HealthCheckStatus, {key: string; tone: string}> = {
   ok: {key: 'health.good', tone: 'good'},
   warning: {key: 'health.warning', tone: 'attention'},
   unchecked: {key: 'health.unchecked', tone: 'neutral'},

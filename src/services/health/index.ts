@@ -18,7 +18,7 @@ declare module '#core' {
   }
 }
 
-export {type CheckStatus, type HealthCheck, needsAttention, statusOfCheck} from './check.ts'
+export {type HealthCheck, type HealthCheckStatus, needsAttention, statusOfCheck} from './check.ts'
 export {checkSecretRecordReaders, runHealthChecks} from './checks.ts'
 export {confirmSystemDate} from './clock.actions.ts'
 export {assertGregorianClock, evaluateSystemClock, syncTrustedTime, watchClock} from './clock.ts'

@@ -2,7 +2,7 @@ import {readFile} from 'node:fs/promises'
 import {join} from 'node:path'
 import type {Deps} from '#core'
 import {notFound, orNotFound} from '#lib'
-import {type Ctx, type DefinePages, pageHead, parseQueryParams, show, translatorFor, trustedHtml} from '#web'
+import {type Ctx, type PageRouteRegistrar, pageHead, parseQueryParams, show, translatorFor, trustedHtml} from '#web'
 import {findHelpTasksForPath, isHelpForActor, listHelpGuides} from './find-tasks.ts'
 import {
   docsFolder,
@@ -15,7 +15,7 @@ import {
 } from './manual.ts'
 import {renderManualHtml} from './markdown.ts'
 
-export const helpRoutes: DefinePages = (router, deps) => {
+export const helpRoutes: PageRouteRegistrar = (router, deps) => {
   router.get('/help', (ctx) => showHelp(ctx, deps))
   router.get('/help/:name', (ctx) => showManualPage(ctx, deps, `help/${ctx.params.name}`))
   router.get('/help/reference/:name', (ctx) => showManualPage(ctx, deps, ctx.params.name ?? ''))

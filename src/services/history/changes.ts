@@ -11,7 +11,7 @@ import {
 } from '#core'
 import type {Lang} from '#thai'
 import {selectReadableIds} from './readable-records.store.ts'
-import {findTrailFieldLabel, formatAuditFieldValue, listReferencedIds, type RecordNames} from './text.ts'
+import {findTrailFieldLabel, formatAuditFieldValue, listReferencedIds, type RecordNameLookup} from './text.ts'
 import {findReadableEventSubjects} from './trail-list.store.ts'
 
 export type AuditFieldChange = {field: string; label: string; before: string | null; after: string | null}
@@ -24,7 +24,7 @@ export function listVisibleChanges(
   kind: RecordKind,
   ability: Ability,
   lang: Lang,
-  names: RecordNames,
+  names: RecordNameLookup,
 ): AuditFieldChange[] {
   const {before = {}, after = {}} = payload ?? {}
   const may = kind.fields?.(ability, event) ?? (() => true)
@@ -70,7 +70,7 @@ export async function loadReferencedNames(
   ability: Ability,
   payloads: (Payload | null)[],
   lang: Lang,
-): Promise<RecordNames> {
+): Promise<RecordNameLookup> {
   const bySubject = new Map<string, Set<string>>()
   for (const payload of payloads)
     for (const [subject, id] of [

@@ -19,7 +19,7 @@ type RecordRef = {subject: string; subjectId: string}
  * A row with the reader's level of access to its record. `nameless` reveals the record's type but not its identity.
  * `secret` reveals only dates, so that all secret rows look alike.
  */
-export type DisclosedRow<Row> = Row & {access: 'open' | 'nameless' | 'secret'}
+export type RowWithAccessLevel<Row> = Row & {access: 'open' | 'nameless' | 'secret'}
 
 /** Returns the ids of the given records that the reader may read. */
 export async function findReadableRecordIds(
@@ -60,7 +60,7 @@ export async function applyDisclosureRules<Row extends RecordRef>(
   rows: readonly Row[],
 ) {
   const readable = await findReadableRecordIds(deps, ability, rows)
-  const found: DisclosedRow<Row>[] = []
+  const found: RowWithAccessLevel<Row>[] = []
   for (const row of rows) {
     const access = readable.has(row.subjectId) ? 'open' : await resolveRestrictedAccess(deps, ability, row)
     if (access) found.push({...row, access})
@@ -69,7 +69,7 @@ export async function applyDisclosureRules<Row extends RecordRef>(
 }
 
 /** Returns a map from record id to record name, for the rows whose record the user may read. */
-export async function loadDisclosedNames(deps: RecordDeps, rows: readonly DisclosedRow<RecordRef>[], lang: Lang) {
+export async function loadDisclosedNames(deps: RecordDeps, rows: readonly RowWithAccessLevel<RecordRef>[], lang: Lang) {
   const names = new Map<string, string>()
   const open = rows.filter(({access}) => access === 'open')
   for (const [subject, some] of Map.groupBy(open, (row) => row.subject)) {

@@ -10,7 +10,7 @@ export const filesEncryptedAfterEvent = sql<SqlBool>`exists (select 1 from event
   and coalesce(later.type, '') = 'files.file.sealed' and later.id > event.id)`
 
 /** An SQL column that is 1 for events about a file that was encrypted later. */
-export const encryptedFileColumn =
+export const wasFileEncryptedLaterColumn =
   sql<number>`case when event.type not like 'files.%' then 0 when ${filesEncryptedAfterEvent} then 1 else 0 end`.as(
     'isSealed',
   )

@@ -8,7 +8,12 @@ declare module '#core' {
 }
 
 export {describeChangedFields} from './changes.ts'
-export {applyDisclosureRules, type DisclosedRow, findReadableRecordIds, loadDisclosedNames} from './disclosure.store.ts'
+export {
+  applyDisclosureRules,
+  findReadableRecordIds,
+  loadDisclosedNames,
+  type RowWithAccessLevel,
+} from './disclosure.store.ts'
 export {filesEncryptedAfterEvent} from './file-names.store.ts'
 export {parseBeforeCursor, toEventFilter} from './filter.ts'
 export {loadReadableRecordSets, selectReadableIds} from './readable-records.store.ts'
@@ -17,7 +22,7 @@ export {
   findTrailFieldLabel,
   formatAuditFieldValue,
   getReferencedRecordType,
-  type RecordNames,
+  type RecordNameLookup,
 } from './text.ts'
 export {loadRemovedRecordTimeline, loadTimeline, type RecordTimeline, toHistoryViewModel} from './timeline.ts'
 export {findReadableEventSubjects, listReadableEvents} from './trail-list.store.ts'

@@ -118,7 +118,7 @@ const unitFields = new Set(['agencyId', 'parentId', 'reportsToId', 'mergedIntoId
 const matterFields = new Set(['joinedToId', 'aboutId'])
 
 /** Looks up a record's name by subject and id. Used to display fields that hold an id, such as `unitId`. */
-export type RecordNames = (subject: string, id: string) => string | null
+export type RecordNameLookup = (subject: string, id: string) => string | null
 
 export const getReferencedRecordType = (field: string): string | null => {
   if (unitFields.has(field)) return 'Unit'
@@ -149,7 +149,7 @@ export function formatAuditFieldValue(
   field: string,
   value: unknown,
   lang: Lang,
-  names: RecordNames,
+  names: RecordNameLookup,
   kind: KindMessages = {},
 ): string | null | undefined {
   const t = translator(lang)
@@ -166,7 +166,7 @@ function describeList(
   field: string,
   values: unknown[],
   lang: Lang,
-  names: RecordNames,
+  names: RecordNameLookup,
   kind: KindMessages,
 ): string | undefined {
   const texts = values
@@ -180,7 +180,7 @@ function describeNumber(field: string, value: number, lang: Lang): string {
   return plainNumbers.test(field) ? String(value) : value.toLocaleString('en')
 }
 
-function describeText(field: string, value: string, lang: Lang, names: RecordNames): string | undefined {
+function describeText(field: string, value: string, lang: Lang, names: RecordNameLookup): string | undefined {
   if (isDay(value)) return formatDay(value, lang, 'long')
   if (instantForm.test(value) && !Number.isNaN(Date.parse(value))) return formatInstant(value, lang)
   if (idPattern.test(value)) return names(getReferencedRecordType(field) ?? '', value) ?? undefined

@@ -12,7 +12,7 @@ import {
   visible,
 } from '#core'
 import {once, readJson} from '#lib'
-import {encryptedFileColumn, parseEventPayload} from './file-names.store.ts'
+import {parseEventPayload, wasFileEncryptedLaterColumn} from './file-names.store.ts'
 import {type ReadableRecordSet, selectReadableIds} from './readable-records.store.ts'
 import {accessEventTypes} from './text.ts'
 
@@ -189,7 +189,7 @@ export async function findReadableEvent(db: Reader, ability: Ability, id: string
     .selectFrom('event')
     .leftJoin('eventPayload', 'eventPayload.eventId', 'event.id')
     .selectAll('event')
-    .select(['eventPayload.body', encryptedFileColumn])
+    .select(['eventPayload.body', wasFileEncryptedLaterColumn])
     .where('event.id', '=', id)
     .where(subqueryHasId(readable, sql.ref('event.subjectId')))
     .where(restrictAccessEvents(ability))
@@ -234,7 +234,7 @@ export function createRecordEventsQuery(
       .selectFrom('event')
       .leftJoin('eventPayload', 'eventPayload.eventId', 'event.id')
       .selectAll('event')
-      .select(['eventPayload.body', encryptedFileColumn])
+      .select(['eventPayload.body', wasFileEncryptedLaterColumn])
       .where('event.subject', '=', subject)
       .where('event.subjectId', '=', id)
       .where(subqueryHasId(readable, id))

@@ -4,13 +4,13 @@ import {formatDay, type Lang} from '#thai'
 import {buildPager, fact, filtersForm, type ListFilterField, pageHead, withQuery} from '#web'
 import type {AuditFieldChange} from './changes.ts'
 import {type TrailFilter, type TrailFilterName, trailFilterParameters, trailPath} from './filter.ts'
-import {describeEventType, listFilterableEventTypes, type RecordNames} from './text.ts'
+import {describeEventType, listFilterableEventTypes, type RecordNameLookup} from './text.ts'
 import {getEventTone} from './timeline.ts'
 
 type Kinds = Map<string, RecordKind>
 
 /** The record of an event: its kind, its name, and the path of its page. */
-function describeEventRecord({subject, subjectId}: EventTable, kinds: Kinds, names: RecordNames, t: Translate) {
+function describeEventRecord({subject, subjectId}: EventTable, kinds: Kinds, names: RecordNameLookup, t: Translate) {
   const kind = kinds.get(subject)
   return {
     subject,
@@ -25,7 +25,7 @@ function describeEventRecord({subject, subjectId}: EventTable, kinds: Kinds, nam
   }
 }
 
-const eventRow = (event: EventTable, kinds: Kinds, names: RecordNames, t: Translate, storyAt?: string) => ({
+const eventRow = (event: EventTable, kinds: Kinds, names: RecordNameLookup, t: Translate, storyAt?: string) => ({
   id: event.id,
   href: `/trail/${event.id}`,
   at: storyAt ?? event.at,
@@ -50,7 +50,7 @@ export type TrailList = {
   kinds: Kinds
   /** The record types that the reader may see, for the filter. If null, the filter form is fetched only when opened. */
   subjects: string[] | null
-  names: RecordNames
+  names: RecordNameLookup
   accountId: string | null
   lang: Lang
 }
@@ -151,7 +151,7 @@ type EventPageData = {
   reason: string | null
   changes: AuditFieldChange[]
   kinds: Kinds
-  names: RecordNames
+  names: RecordNameLookup
   /** The event's IP address is shown only to its actor and to the administrator. */
   showsAddress: boolean
   lang: Lang

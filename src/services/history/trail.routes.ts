@@ -6,7 +6,7 @@ import {getVisibleReason, listVisibleChanges, loadRecordNames, loadReferencedNam
 import {removeWithheldFileNames} from './file-names.store.ts'
 import {parseBeforeCursor, parseTrailFilter, type TrailFilter, toEventFilter} from './filter.ts'
 import {loadReadableRecordSets, type ReadableRecordSet, selectReadableIds} from './readable-records.store.ts'
-import type {RecordNames} from './text.ts'
+import type {RecordNameLookup} from './text.ts'
 import {buildTrailFilters, eventPage, trailPage} from './trail.page.ts'
 import {
   findEventRecordType,
@@ -103,7 +103,7 @@ async function loadEventRecordNames(
   kinds: Map<string, RecordKind>,
   events: EventTable[],
   ctx: Ctx,
-): Promise<RecordNames> {
+): Promise<RecordNameLookup> {
   const names = new Map<string, string>()
   for (const [subject, some] of Map.groupBy(events, (event) => event.subject)) {
     const ids = [...new Set(some.map((event) => event.subjectId))]

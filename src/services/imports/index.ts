@@ -12,7 +12,7 @@ export {
   deleteUploadedFile,
   loadUploadedFile,
   parseTableFile,
-  receiveTable,
+  receiveUploadedTable,
   saveImportParseResult,
 } from './upload/upload.actions.ts'
 export type {ImportHandler, UploadReference} from './upload/upload.intake.ts'

@@ -2,9 +2,9 @@ import type {Deps} from '#core'
 import {truncateAndMaskIds} from '#lib/tables'
 import {type Ctx, redirectAfterChange, type Submission, translatorFor, wantsJson} from '#web'
 import {buildRowNoteViews, listIgnoredImportColumns} from './row-notes.ts'
-import {receiveTable, type TableUploadResult} from './upload/upload.actions.ts'
+import {receiveUploadedTable, type TableUploadResult} from './upload/upload.actions.ts'
 
-/** Form options for an upload form whose own handler calls `receiveTable`. */
+/** Form options for an upload form whose own handler calls `receiveUploadedTable`. */
 export const importPreviewOptions = {
   // This form asks no confirmation questions. Declaring `questions` still adds a marker to the rendered form, by which
   // the server recognises a browser user and shows a preview before importing.
@@ -19,10 +19,10 @@ export const importPreviewOptions = {
 export const buildImportFormOptions = <R, I>(
   deps: Deps,
   kind: string,
-  about?: (record: R, input: I) => Parameters<typeof receiveTable>[3],
+  about?: (record: R, input: I) => Parameters<typeof receiveUploadedTable>[3],
 ) => ({
   ...importPreviewOptions,
-  handle: (record: R, input: I, {ctx}: Submission) => receiveTable(ctx, deps, kind, about?.(record, input)),
+  handle: (record: R, input: I, {ctx}: Submission) => receiveUploadedTable(ctx, deps, kind, about?.(record, input)),
 })
 
 /**

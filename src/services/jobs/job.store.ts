@@ -3,7 +3,7 @@ import type {Kysely} from 'kysely'
 import {sql} from 'kysely'
 import {decodeTime} from 'ulid'
 import {cachedQuery, type Database, isDuplicateKeyError, type Reader, retryOnLockConflict, type Writer} from '#core'
-import {addMs, clockDriftMs, type Message, newId} from '#lib'
+import {addMs, type Message, maxBackwardClockJumpMs, newId} from '#lib'
 import type {JobPlan, JobResult} from './job.ts'
 import type {JobTable} from './tables.ts'
 
@@ -168,9 +168,9 @@ export const requeueJob = (db: Db, lease: JobLease, runAt: string, attempts: num
  * Requeues jobs that were scheduled or claimed while the clock was ahead. They would otherwise wait until that time
  * really arrives.
  */
-export function reclaimFutureJobs(db: Db) {
+export function requeueJobsAfterClockSkew(db: Db) {
   const now = new Date().toISOString()
-  const ahead = addMs(now, clockDriftMs)
+  const ahead = addMs(now, maxBackwardClockJumpMs)
   return db
     .updateTable('job')
     .set({...clearedLease, state: 'waiting', createdAt: now, runAt: now})

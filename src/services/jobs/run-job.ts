@@ -1,6 +1,6 @@
 // Claims one job, runs it and records its success, failure or retry.
 import {type Caller, type Deps, listEnabledModules, retryOnLockConflict, systemActor} from '#core'
-import {addMs, hasClockLeapt, type Message, Refusal, readJson, trustedInstantAfterLeap} from '#lib'
+import {addMs, getTrustedTimeAfterJump, hasClockLeapt, type Message, Refusal, readJson} from '#lib'
 import {findAccountActor} from '#services/accounts'
 import {describeErrorCause, type JobError} from './cause.ts'
 import {startJobHeartbeat} from './heartbeat.ts'
@@ -84,7 +84,7 @@ const busyMs = 10_000
 async function handleJobError(deps: Deps, lease: JobLease, error: unknown): Promise<void> {
   // The database was busy with another writer, or the clock has jumped, so this attempt does not count.
   if (hasClockLeapt() || (error instanceof Refusal && error.kind === 'busy')) {
-    const soon = trustedInstantAfterLeap() ?? addMs(deps.clock.now(), busyMs)
+    const soon = getTrustedTimeAfterJump() ?? addMs(deps.clock.now(), busyMs)
     await retryOnLockConflict(() => requeueJob(deps.db, lease, soon, lease.attempts - 1))
     return
   }

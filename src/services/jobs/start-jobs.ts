@@ -1,7 +1,7 @@
 // Runs jobs: in a loop within the server's process, or all at once for a test or the command line.
 import {type Deps, isMissingTableError, isRestoring} from '#core'
 import {addMs, hasClockLeapt, newId} from '#lib'
-import {reclaimFutureJobs, scheduleJob} from './job.store.ts'
+import {requeueJobsAfterClockSkew, scheduleJob} from './job.store.ts'
 import {nextNightlyRunTime, nightlyJobKinds} from './job.ts'
 import {collectJobRunners, type JobRunners, type JobWorker, runNextJob} from './run-job.ts'
 
@@ -60,7 +60,7 @@ async function loop(deps: Deps, worker: JobWorker, wait: (times?: number) => Pro
 }
 
 async function scheduleNightlyJobs(deps: Deps, runners: JobRunners): Promise<void> {
-  await reclaimFutureJobs(deps.db)
+  await requeueJobsAfterClockSkew(deps.db)
   const runAt = nextNightlyRunTime(deps.clock.now())
   for (const kind of nightlyJobKinds)
     if (runners.has(kind)) await scheduleJob(deps.db, {kind, slot: `nightly ${kind}`, runAt})

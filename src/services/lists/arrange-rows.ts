@@ -1,5 +1,5 @@
 // Filters, sorts and groups the rows of a list in memory. The rows are already limited to those that the user may see.
-import {type ListArrangement, listSortAndGroupColumns} from './arrangement.ts'
+import {type ListSortGroupAndFilters, listSortAndGroupColumns} from './arrangement.ts'
 import {getRowGroupKey, hiddenValue, isKnownGroupKey, type ListColumn, sortValues} from './list-column.ts'
 
 /** The columns and data source that a list provides, so that users can sort its rows or count them by group. */
@@ -19,7 +19,7 @@ export type ListSource<Row> = {
 /**
  * Returns the selected rows in the requested order, or null if the user requested no sorting, counting or selection.
  */
-export async function readSortedFilteredRows<Row>(source: ListSource<Row>, arrangement: ListArrangement<Row>) {
+export async function readSortedFilteredRows<Row>(source: ListSource<Row>, arrangement: ListSortGroupAndFilters<Row>) {
   const {sort, countBy, selections} = arrangement
   const inUse = listSortAndGroupColumns(arrangement)
   if (inUse.length === 0 && !source.filtersInMemory) return null

@@ -3,9 +3,9 @@ import {buildPager, type Ctx, parseQueryParams, translatorFor, withQuery} from '
 import {type ListSource, readSortedFilteredRows} from './arrange-rows.ts'
 import {buildGroupCountsTable, buildSortAndGroupChips, buildSortAndGroupMenus} from './arrangement.page.ts'
 import {
-  isArrangementParameter,
-  type ListArrangement,
-  parseListArrangement,
+  isSortOrGroupingParameter,
+  type ListSortGroupAndFilters,
+  parseListSortAndGrouping,
   toSortAndGroupParams,
 } from './arrangement.ts'
 
@@ -50,12 +50,12 @@ export async function applyListSortAndGrouping<Row>(ctx: Ctx, source: ListSource
   const {path} = ctx
   const query = parseQueryParams(ctx)
   const t = translatorFor(ctx)
-  const arrangement = parseListArrangement(query, source.columns)
+  const arrangement = parseListSortAndGrouping(query, source.columns)
   const all = await readSortedFilteredRows(source, arrangement)
   const ownParameters = Object.entries(query).filter(
-    ([name]) => !isArrangementParameter(name) && name !== skipParameter && !pagingParameters.includes(name),
+    ([name]) => !isSortOrGroupingParameter(name) && name !== skipParameter && !pagingParameters.includes(name),
   )
-  const linkTo = (change: Partial<ListArrangement<Row>>, ...more: [string, string][]) =>
+  const linkTo = (change: Partial<ListSortGroupAndFilters<Row>>, ...more: [string, string][]) =>
     withQuery(path, [...ownParameters, ...toSortAndGroupParams({...arrangement, ...change}), ...more])
   const view = {source, arrangement, linkTo, t}
   const skipped = /^\d{1,9}$/.test(query[skipParameter] ?? '') ? Number(query[skipParameter]) : 0
@@ -119,7 +119,7 @@ export async function applyListSortAndGrouping<Row>(ctx: Ctx, source: ListSource
 
 function withArrangement(href: string, parameters: [string, string][]): string {
   const [target = '', query = ''] = href.split('?')
-  const own = [...new URLSearchParams(query)].filter(([name]) => !isArrangementParameter(name))
+  const own = [...new URLSearchParams(query)].filter(([name]) => !isSortOrGroupingParameter(name))
   return withQuery(target, [...own, ...parameters])
 }
 

@@ -8,9 +8,9 @@ import {
   listSummedColumns,
   readSortedFilteredRows,
 } from './arrange-rows.ts'
-import {parseListArrangement} from './arrangement.ts'
+import {parseListSortAndGrouping} from './arrangement.ts'
 import {formatRowGroupLabel, type ListColumn} from './list-column.ts'
-import type {Sheet, SheetQuery} from './sheet.ts'
+import type {SheetQuery, SpreadsheetExport} from './sheet.ts'
 
 /**
  * Builds a list's export with the sorting or grouping that the user chose on the page. `build` creates the sheet from
@@ -20,9 +20,9 @@ import type {Sheet, SheetQuery} from './sheet.ts'
 export async function buildSortedOrGroupedExport<Row>(
   source: ListSource<Row>,
   {query, lang}: SheetQuery,
-  build: (rows: Row[] | null) => Sheet | Promise<Sheet>,
-): Promise<Sheet> {
-  const arrangement = parseListArrangement(query, source.columns)
+  build: (rows: Row[] | null) => SpreadsheetExport | Promise<SpreadsheetExport>,
+): Promise<SpreadsheetExport> {
+  const arrangement = parseListSortAndGrouping(query, source.columns)
   const {countBy} = arrangement
   const rows = await readSortedFilteredRows(source, arrangement)
   if (rows === null) return build(null)

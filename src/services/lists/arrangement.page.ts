@@ -2,7 +2,7 @@
 import type {Translate} from '#core'
 import {formatWithCommas} from '#thai'
 import {type CountedGroup, countRowsByGroup, type ListSource, listSummedColumns} from './arrange-rows.ts'
-import {type ListArrangement, maxGroupByColumns} from './arrangement.ts'
+import {type ListSortGroupAndFilters, maxGroupByColumns} from './arrangement.ts'
 import {formatRowGroupLabel, formatSum, type ListColumn} from './list-column.ts'
 
 /**
@@ -11,8 +11,8 @@ import {formatRowGroupLabel, formatSum, type ListColumn} from './list-column.ts'
  */
 export type SortAndGroupContext<Row> = {
   source: ListSource<Row>
-  arrangement: ListArrangement<Row>
-  linkTo(change: Partial<ListArrangement<Row>>): string
+  arrangement: ListSortGroupAndFilters<Row>
+  linkTo(change: Partial<ListSortGroupAndFilters<Row>>): string
   t: Translate
 }
 
@@ -61,7 +61,11 @@ export function buildGroupCountsTable<Row>(
 ) {
   const {countBy} = arrangement
   const summed = listSummedColumns(source)
-  const lineOf = ({count, sums}: CountedGroup, label: string, selections: ListArrangement<Row>['selections']) => ({
+  const lineOf = (
+    {count, sums}: CountedGroup,
+    label: string,
+    selections: ListSortGroupAndFilters<Row>['selections'],
+  ) => ({
     label,
     count,
     countText: formatWithCommas(count),
@@ -69,7 +73,11 @@ export function buildGroupCountsTable<Row>(
     href: linkTo({countBy: [], selections}),
   })
   type Line = ReturnType<typeof lineOf> & {level: string}
-  function linesOf(parent: CountedGroup, depth: number, selections: ListArrangement<Row>['selections']): Line[] {
+  function linesOf(
+    parent: CountedGroup,
+    depth: number,
+    selections: ListSortGroupAndFilters<Row>['selections'],
+  ): Line[] {
     const column = countBy[depth]
     if (!column) return []
     const level = countBy.length === 1 ? 'single' : depth === 0 ? 'group' : 'subgroup'

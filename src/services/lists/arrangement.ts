@@ -5,7 +5,7 @@ import type {ListColumn} from './list-column.ts'
 
 export type ListQueryParameters = Readonly<Record<string, string>>
 
-export type ListArrangement<Row> = {
+export type ListSortGroupAndFilters<Row> = {
   sort: {column: ListColumn<Row>; isDescending: boolean} | null
   countBy: ListColumn<Row>[]
   /** Filters of the form 'this column has this value'. A row is listed or counted only if it matches all of them. */
@@ -15,16 +15,16 @@ export type ListArrangement<Row> = {
 const selectionPrefix = 'is.'
 export const maxGroupByColumns = 2
 
-export const isArrangementParameter = (name: string): boolean =>
+export const isSortOrGroupingParameter = (name: string): boolean =>
   name === 'sort' || name === 'countBy' || name.startsWith(selectionPrefix)
 
 /**
  * Parses the sorting, counting and selection from a query string. Column names not available to the reader are ignored.
  */
-export function parseListArrangement<Row>(
+export function parseListSortAndGrouping<Row>(
   query: ListQueryParameters,
   columns: readonly ListColumn<Row>[],
-): ListArrangement<Row> {
+): ListSortGroupAndFilters<Row> {
   const {sort = '', countBy = ''} = query
   const isDescending = sort.startsWith('-')
   const sorted = columns.find(({name}) => name === (isDescending ? sort.slice(1) : sort))
@@ -42,7 +42,11 @@ export function parseListArrangement<Row>(
 }
 
 /** Converts an arrangement to query parameters. */
-export function toSortAndGroupParams<Row>({sort, countBy, selections}: ListArrangement<Row>): [string, string][] {
+export function toSortAndGroupParams<Row>({
+  sort,
+  countBy,
+  selections,
+}: ListSortGroupAndFilters<Row>): [string, string][] {
   const parameters = selections.map(({column, key}): [string, string] => [selectionPrefix + column.name, key])
   if (sort) parameters.push(['sort', `${sort.isDescending ? '-' : ''}${sort.column.name}`])
   if (countBy.length > 0) parameters.push(['countBy', countBy.map(({name}) => name).join(',')])
@@ -50,6 +54,10 @@ export function toSortAndGroupParams<Row>({sort, countBy, selections}: ListArran
 }
 
 /** Returns the columns whose values an arrangement needs. Without any, the list is shown in its usual order. */
-export const listSortAndGroupColumns = <Row>({sort, countBy, selections}: ListArrangement<Row>): ListColumn<Row>[] => [
+export const listSortAndGroupColumns = <Row>({
+  sort,
+  countBy,
+  selections,
+}: ListSortGroupAndFilters<Row>): ListColumn<Row>[] => [
   ...new Set([...(sort ? [sort.column] : []), ...countBy, ...selections.map(({column}) => column)]),
 ]

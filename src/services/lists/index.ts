@@ -4,13 +4,13 @@ export {applyListSortAndGrouping} from './arranged-list.ts'
 export {buildSortedOrGroupedExport, splitRowsIntoBatches} from './arranged-sheet.ts'
 export {exportSheetFile, listRoutes, sendSheet} from './list.routes.ts'
 export {type ColumnValue, hiddenValue, type ListColumn} from './list-column.ts'
-export {plainList} from './plain-list.ts'
+export {defineSimpleListPage} from './plain-list.ts'
 export {
   type ExportFileFormat,
   maxDirectExportRows,
   mediaTypes,
-  type Sheet,
   type SheetLoader,
   type SheetQuery,
+  type SpreadsheetExport,
   streamSheetChunks,
 } from './sheet.ts'

@@ -12,8 +12,8 @@ import {
   show,
   translatorFor,
 } from '#web'
-import {isArrangementParameter} from './arrangement.ts'
-import {type ExportFileFormat, type Sheet, streamSheetChunks} from './sheet.ts'
+import {isSortOrGroupingParameter} from './arrangement.ts'
+import {type ExportFileFormat, type SpreadsheetExport, streamSheetChunks} from './sheet.ts'
 
 type Awaitable<T> = T | Promise<T>
 
@@ -35,7 +35,7 @@ export type ListDefinition = {
    * Builds the export, served at `<path>/export.xlsx`. A list that can be too long to send directly uses `exportRoutes`
    * instead.
    */
-  sheet?(ctx: Ctx): Awaitable<Sheet>
+  sheet?(ctx: Ctx): Awaitable<SpreadsheetExport>
 }
 
 /**
@@ -55,7 +55,7 @@ export function listRoutes(
   if (filters)
     router.get(`${path}/filters`, async (ctx) => {
       const {filters: fields, ...place} = await filters(ctx)
-      const arranged = Object.entries(parseQueryParams(ctx)).filter(([name]) => isArrangementParameter(name))
+      const arranged = Object.entries(parseQueryParams(ctx)).filter(([name]) => isSortOrGroupingParameter(name))
       const keep = [...place.keep, ...arranged.map(([name, value]) => ({name, value}))]
       const model = filtersPage({...place, keep, action: path, fetched: isHtmxRequest(ctx)}, fields, translatorFor(ctx))
       show(ctx, deps, 'filters', model)
@@ -70,7 +70,7 @@ export function listRoutes(
 export async function exportSheetFile(
   deps: Pick<Deps, 'db' | 'clock' | 'keys' | 'listeners'>,
   caller: Caller,
-  sheet: Sheet,
+  sheet: SpreadsheetExport,
   {form, most = Number.POSITIVE_INFINITY}: {form: ExportFileFormat; most?: number},
 ): Promise<{count: number; bytes: Uint8Array} | null> {
   if (sheet.count !== null && sheet.count > most) return null
@@ -91,7 +91,7 @@ export async function exportSheetFile(
 }
 
 /** Sends the whole list as a workbook, and records that in the trail. */
-export async function sendSheet(ctx: Ctx, deps: Deps, sheet: Sheet): Promise<void> {
+export async function sendSheet(ctx: Ctx, deps: Deps, sheet: SpreadsheetExport): Promise<void> {
   const taken = await exportSheetFile(deps, ctx.state.caller, sheet, {form: 'xlsx'})
   if (taken) sendWorkbook(ctx, sheet.name, taken.bytes)
 }

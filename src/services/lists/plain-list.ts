@@ -12,7 +12,7 @@ import {
   type ListPageOptions,
   listPage,
   type NamedListItem,
-  type PageReader,
+  type PageViewerContext,
   pageHead,
   parseQueryParams,
   readPageOffset,
@@ -25,11 +25,11 @@ import type {ListDefinition} from './list.routes.ts'
 import type {ListColumn} from './list-column.ts'
 
 /**
- * A column of a list built with `plainList`. The function `of` returns a row's cell value. If `isDay` is set, that
+ * A column of a list built with `defineSimpleListPage`. The function `of` returns a row's cell value. If `isDay` is set, that
  * value is a stored date, which the page formats and the workbook writes as a date cell.
  */
 type PlainColumn<Item> = Omit<Column<Item>, 'of' | 'name'> & {
-  of(item: Item, reader: PageReader): ReturnType<Column<Item>['of']>
+  of(item: Item, reader: PageViewerContext): ReturnType<Column<Item>['of']>
   isDay?: true
   /** Lets the reader sort and count by the column. Without `value`, the cell's text or date is used. */
   arranged?: Omit<ListColumn<Item>, 'label' | 'value'> & Partial<Pick<ListColumn<Item>, 'value'>>
@@ -51,7 +51,7 @@ type PlainList<Item extends NamedListItem> = {
   /** Returns whether the user may open the list. Other users get 'not found'. */
   allows(ability: Ability): boolean
   /** Loads the items that the reader may see. A list with `perPage` loads only the items in `range`. */
-  items(reader: PageReader, range: {offset: number; limit: number}, ctx: Ctx): Promise<Item[]>
+  items(reader: PageViewerContext, range: {offset: number; limit: number}, ctx: Ctx): Promise<Item[]>
   /** The message key of the name column's heading. Defaults to `<messages>.one`. */
   head?: string
   columns: readonly PlainColumn<NoInfer<Item>>[]
@@ -61,14 +61,17 @@ type PlainList<Item extends NamedListItem> = {
   /** The button for a new record, with the key of its label. */
   add?: {path: string; label: string; allows(ability: Ability): boolean}
   /** Adds or overrides parts of the page around the table, such as tabs. */
-  place?(reader: PageReader, items: readonly NoInfer<Item>[], ctx: Ctx): Partial<ListPageOptions>
+  place?(reader: PageViewerContext, items: readonly NoInfer<Item>[], ctx: Ctx): Partial<ListPageOptions>
   /** Enables the workbook export, and names the audit event recorded for each download. */
   exportEvent?: {type: string; subject: string}
 }
 
 const unlimitedRange = {offset: 0, limit: Number.MAX_SAFE_INTEGER}
 
-const toPageColumn = <Item>({of, isDay, arranged, ...column}: PlainColumn<Item>, reader: PageReader): Column<Item> => ({
+const toPageColumn = <Item>(
+  {of, isDay, arranged, ...column}: PlainColumn<Item>,
+  reader: PageViewerContext,
+): Column<Item> => ({
   ...column,
   ...(arranged && {name: arranged.name}),
   of(item) {
@@ -77,13 +80,16 @@ const toPageColumn = <Item>({of, isDay, arranged, ...column}: PlainColumn<Item>,
   },
 })
 
-function toSheetCell<Item>({of, isDay}: PlainColumn<Item>, item: Item, reader: PageReader): ExportCellValue {
+function toSheetCell<Item>({of, isDay}: PlainColumn<Item>, item: Item, reader: PageViewerContext): ExportCellValue {
   const value = of(item, reader)
   if (typeof value !== 'string') return value?.label ?? null
   return isDay ? {date: value} : value
 }
 
-function listColumn<Item>({label, of, isDay, arranged}: PlainColumn<Item>, reader: PageReader): ListColumn<Item>[] {
+function listColumn<Item>(
+  {label, of, isDay, arranged}: PlainColumn<Item>,
+  reader: PageViewerContext,
+): ListColumn<Item>[] {
   function value(item: Item) {
     const cell = of(item, reader)
     return typeof cell === 'string' ? cell : (cell?.label ?? null)
@@ -91,17 +97,17 @@ function listColumn<Item>({label, of, isDay, arranged}: PlainColumn<Item>, reade
   return arranged ? [{label: reader.t(label), value, ...(isDay && {kind: 'day'}), ...arranged}] : []
 }
 
-export function plainList<Item extends NamedListItem>(deps: Deps, list: PlainList<Item>): ListDefinition {
+export function defineSimpleListPage<Item extends NamedListItem>(deps: Deps, list: PlainList<Item>): ListDefinition {
   const {path, messages, head = `${messages}.one`, lead, todo, columns, perPage, add, exportEvent} = list
   const titleKey = list.title ?? `${messages}.many`
 
-  function allowedReader(ctx: Ctx): PageReader {
+  function allowedReader(ctx: Ctx): PageViewerContext {
     if (!list.allows(ctx.state.caller.ability)) throw notFound()
     return getPageReader(ctx, deps)
   }
 
   const canBeArranged = columns.some(({arranged}) => arranged)
-  function sourceFor(reader: PageReader, ctx: Ctx): ListSource<Item> {
+  function sourceFor(reader: PageViewerContext, ctx: Ctx): ListSource<Item> {
     const byName: ListColumn<Item> = {name: 'name', label: reader.t(head), value: ({name}) => name, sortOnly: true}
     return {
       columns: canBeArranged ? [byName, ...columns.flatMap((column) => listColumn(column, reader))] : [],

@@ -9,7 +9,7 @@ export const maxDirectExportRows = 20_000
 
 export type ExportFileFormat = 'xlsx' | 'csv'
 
-export type Sheet = {
+export type SpreadsheetExport = {
   /** The file's name without its extension. */
   name: string
   /** The name of the sheet in a workbook. */
@@ -31,7 +31,7 @@ export type SheetQuery = {query: Record<string, string>; lang: Lang}
  * Loads a sheet with the rows that the caller may export now.
  * @throws Refusal forbidden
  */
-export type SheetLoader = (deps: Deps, caller: Caller, query: SheetQuery) => Promise<Sheet>
+export type SheetLoader = (deps: Deps, caller: Caller, query: SheetQuery) => Promise<SpreadsheetExport>
 
 export const mediaTypes: Record<ExportFileFormat, string> = {
   xlsx: 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet',
@@ -40,6 +40,6 @@ export const mediaTypes: Record<ExportFileFormat, string> = {
 
 /** Generates the CSV or XLSX file in chunks. */
 export const streamSheetChunks = (
-  {sheet, headings, widths, wrap, rows}: Pick<Sheet, 'sheet' | 'headings' | 'widths' | 'wrap' | 'rows'>,
+  {sheet, headings, widths, wrap, rows}: Pick<SpreadsheetExport, 'sheet' | 'headings' | 'widths' | 'wrap' | 'rows'>,
   form: ExportFileFormat,
 ) => (form === 'csv' ? streamCsv({headings, rows}) : streamWorkbook({sheet, headings, widths, wrap, rows}))

@@ -53,7 +53,7 @@ export const withUnrecordedPeriodNote = (counts: RecordKeepingStartSource, page:
   Object.assign(
     async (context: LivePageRequest) => {
       const blocks = await page(context)
-      return blocks && addRecordCoverageNote(context, counts, blocks)
+      return blocks && addIncompleteRecordsNote(context, counts, blocks)
     },
     {counts},
   )
@@ -62,7 +62,7 @@ export const withUnrecordedPeriodNote = (counts: RecordKeepingStartSource, page:
  * Adds a note if the records begin after the first day of the year. If the whole year is unrecorded, returns only the
  * note.
  */
-export async function addRecordCoverageNote(
+export async function addIncompleteRecordsNote(
   {db, fiscalYear, on, t}: Pick<LivePageRequest, 'db' | 'fiscalYear' | 'on' | 't'>,
   counts: RecordKeepingStartSource,
   blocks: LivePageBlock[],

@@ -2,15 +2,16 @@
 
 import {deserialize, serialize} from 'node:v8'
 import {type Deps, isDuplicateKeyError, type Reader, type Tx, type Writer} from '#core'
-import {addMs, blindIndex, type Keys, newId, seal, sealBytes, unseal, unsealBytes} from '#lib'
+import {addMs, blindIndex, decryptFieldText, encryptFieldText, type Keys, newId, sealBytes, unsealBytes} from '#lib'
 import {isMailEnabled, type Mail, type MailContent, mailRetryPeriodMs} from './mail.ts'
 
-export const encryptMailAddress = (keys: Keys, address: string): string => seal(keys, 'mail.address', address)
+export const encryptMailAddress = (keys: Keys, address: string): string =>
+  encryptFieldText(keys, 'mail.address', address)
 
 /** Decrypts a stored email address. Returns null if there is no address or it was encrypted with another key. */
 export function decryptMailAddress(keys: Keys, sealed: string | null): string | null {
   try {
-    return sealed === null ? null : unseal(keys, 'mail.address', sealed)
+    return sealed === null ? null : decryptFieldText(keys, 'mail.address', sealed)
   } catch {
     return null
   }

@@ -13,7 +13,7 @@ import {
 import {abilities} from './abilities.ts'
 import {mandates as allMandates, visibleMandates} from './mandate.store.ts'
 import {mandatePath, mandateState, mandatesPath} from './mandate.ts'
-import {roleOrderTasks} from './role-order.tasks.ts'
+import {loadRoleAppointmentOrderTasks} from './role-order.tasks.ts'
 import {roleOrderOnPaperKey} from './role-order.ts'
 
 export {confirmMandate, loadUnitAndSubordinateIds, recordMandate} from './mandate.actions.ts'
@@ -62,7 +62,7 @@ export const mandates: Module = {
       combineTaskAudiences(audienceWithPermission('record', 'RoleGrant'), ({actor}) =>
         hasRole(actor, ...rolesNotifiedOfGrantByOrder),
       ),
-      roleOrderTasks,
+      loadRoleAppointmentOrderTasks,
     ),
   ],
   paperActs: {

@@ -6,7 +6,7 @@ import {
   invalidateAbility,
   type MandateTable,
   type OfficialPostEnding,
-  secureAccountBeforeRestore,
+  secureAccountBeforeRoleRestore,
 } from '#services/accounts'
 import type {Day} from '#thai'
 import {mandates} from './mandate.store.ts'
@@ -107,7 +107,7 @@ export async function restoreMandate(tx: Tx, row: MandateTable, officialId: stri
   if (
     !ending ||
     (ofOrder && ofOrder.id > ending.id) ||
-    !(await secureAccountBeforeRestore(tx, row.accountId, ending.id))
+    !(await secureAccountBeforeRoleRestore(tx, row.accountId, ending.id))
   )
     return
   const values = {office: {key: `role.${row.office}`}, order: row.orderNumber}

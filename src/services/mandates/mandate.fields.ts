@@ -4,7 +4,7 @@ import {approverOffices, mandateKinds} from '#core'
 import type {Problem} from '#lib'
 import {buildAcceptAttribute} from '#lib/file-kinds'
 import {field, type Input} from '#web'
-import {buildFieldError, multipleChoiceSchema, optionalTickedValues} from '#web/fields'
+import {buildFieldError, multipleChoiceSchema, optionalCheckboxValuesSchema} from '#web/fields'
 
 export const mandateScanKinds = ['pdf', 'png', 'jpg'] as const
 
@@ -34,7 +34,7 @@ export const mandateFields = (matters: readonly string[]) => ({
   toDay: field.date({...texts('toDay'), optional: true}),
   matters: field.custom({kind: 'checkboxes', ...texts('matters'), optional: true}, multipleChoiceSchema(matters)),
   limit: field.money({}, {...texts('limit'), optional: true}),
-  agencies: field.custom({kind: 'checkboxes', ...texts('agencies'), optional: true}, optionalTickedValues()),
+  agencies: field.custom({kind: 'checkboxes', ...texts('agencies'), optional: true}, optionalCheckboxValuesSchema()),
 })
 
 export type NewMandate = Input<ReturnType<typeof mandateFields>>

@@ -8,15 +8,15 @@ import {
   listRoleGrantsToConfirm,
   selectGrantsConfirmedByOrder,
 } from '#services/accounts'
-import {createSignerSuggestions, markFromPaper, paperFields, requiredScansField} from '#services/from-paper'
-import {listRoutes, plainList} from '#services/lists'
+import {commonPaperRecordFields, createSignerSuggestions, markFromPaper, requiredScansField} from '#services/from-paper'
+import {defineSimpleListPage, listRoutes} from '#services/lists'
 import {field, formGroup, type Routes} from '#web'
-import {buildFieldError, optionalTickedValues} from '#web/fields'
+import {buildFieldError, optionalCheckboxValuesSchema} from '#web/fields'
 import {roleOrderOnPaperKey, roleOrdersPath} from './role-order.ts'
 
 const fields = {
-  grants: field.custom({kind: 'checkboxes'}, optionalTickedValues()),
-  ...paperFields,
+  grants: field.custom({kind: 'checkboxes'}, optionalCheckboxValuesSchema()),
+  ...commonPaperRecordFields,
   paperNumber: field.text(100, {width: 'medium'}),
   scans: requiredScansField,
 }
@@ -60,7 +60,7 @@ export function roleOrderRoutes(router: Routes, deps: Deps): void {
       await markFromPaper(tx, deps, roleOrderOnPaperKey, grants, input)
     },
   })
-  const list = plainList(deps, {
+  const list = defineSimpleListPage(deps, {
     path: roleOrdersPath,
     messages: 'identity.order',
     lead: 'identity.order.lead',

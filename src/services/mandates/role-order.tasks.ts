@@ -16,7 +16,7 @@ const shownDays = 14
  * Builds the tasks that ask HR to record the signed order for unconfirmed roles, and that notify the signer's office of
  * recently recorded orders.
  */
-export async function roleOrderTasks(
+export async function loadRoleAppointmentOrderTasks(
   {db, clock}: Deps,
   {ability, actor}: Pick<Caller, 'ability' | 'actor'>,
 ): Promise<Task[]> {

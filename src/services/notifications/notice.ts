@@ -8,9 +8,9 @@ type Kind = (typeof kinds)[number]
 export const noticeFrequencies = ['now', 'day', 'week', 'never'] as const
 export type NoticeFrequency = (typeof noticeFrequencies)[number]
 
-export type NoticePreferences = Record<Kind, NoticeFrequency>
+export type NotificationPreferences = Record<Kind, NoticeFrequency>
 
-export const defaultNoticePreferences: NoticePreferences = {
+export const defaultNoticePreferences: NotificationPreferences = {
   meeting: 'now',
   decide: 'now',
   returned: 'now',
@@ -47,7 +47,7 @@ function isNews({key, count, latest}: PendingNoticeItem, known: NotifiedItems): 
 export function selectItemsToNotify(
   all: readonly PendingNoticeItem[],
   before: NotifiedItems | null,
-  choices: NoticePreferences,
+  choices: NotificationPreferences,
   due: readonly NoticeFrequency[],
 ) {
   const known = before ?? {}

@@ -1,8 +1,8 @@
-import type {NoticePreferences} from './notice.ts'
+import type {NotificationPreferences} from './notice.ts'
 
 declare module '#core' {
   interface Database {
-    noticeChoice: NoticePreferences & {id: string; accountId: string; version: number}
+    noticeChoice: NotificationPreferences & {id: string; accountId: string; version: number}
     noticeTold: NotificationStateTable
     /** A record that has changed; the row stays until the people it may concern have been checked. */
     noticeChange: {id: string; subject: string; subjectId: string}

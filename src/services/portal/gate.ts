@@ -3,9 +3,9 @@
 import {randomUUID} from 'node:crypto'
 import {setTimeout as pause} from 'node:timers/promises'
 import type {Deps} from '#core'
-import {Refusal, seal, unseal} from '#lib'
+import {decryptFieldText, encryptFieldText, Refusal} from '#lib'
 import type {Ctx} from '#web'
-import {createTwoLevelLimiter} from './rate-limiter.ts'
+import {createSenderAndGlobalLimiter} from './rate-limiter.ts'
 
 const minWritingMs = 20_000
 const longestRestMs = 300
@@ -40,8 +40,8 @@ function createThrottledQueue() {
 }
 
 export function createSubmissionRateLimiter({keys, clock}: Pick<Deps, 'keys' | 'clock'>) {
-  const patient = createTwoLevelLimiter({most: 10, seconds: 300}, {most: 200, seconds: 10})
-  const hasty = createTwoLevelLimiter({most: 5, seconds: 600}, {most: 20, seconds: 180})
+  const patient = createSenderAndGlobalLimiter({most: 10, seconds: 300}, {most: 200, seconds: 10})
+  const hasty = createSenderAndGlobalLimiter({most: 5, seconds: 600}, {most: 20, seconds: 180})
   const inTurn = createThrottledQueue()
   /**
    * The one-time form tokens (tickets) that have already been submitted. Each is remembered until it expires, so that
@@ -51,7 +51,7 @@ export function createSubmissionRateLimiter({keys, clock}: Pick<Deps, 'keys' | '
 
   function ticketIn({state: {body}}: Ctx, now: number) {
     try {
-      const [id = '', made] = unseal(keys, 'door ticket', String(body.ticket ?? '')).split(' ')
+      const [id = '', made] = decryptFieldText(keys, 'door ticket', String(body.ticket ?? '')).split(' ')
       const age = now - Number(made)
       return age < ticketLifetimeMs && !spent.has(id) ? {id, age} : null
     } catch {
@@ -74,7 +74,7 @@ export function createSubmissionRateLimiter({keys, clock}: Pick<Deps, 'keys' | '
     ticketFor: (ctx: Ctx): string =>
       standing(ctx).ticket
         ? String(ctx.state.body.ticket)
-        : seal(keys, 'door ticket', `${randomUUID()} ${Date.parse(clock.now())}`),
+        : encryptFieldText(keys, 'door ticket', `${randomUUID()} ${Date.parse(clock.now())}`),
 
     /**
      * Returns the seconds that a request without a valid ticket must wait, so that it can be rejected without rendering

@@ -8,11 +8,11 @@ import {type CleanedUpload, cleanUploads, filterUploadsByField, validateUploads}
 import {readSetting} from '#services/settings'
 import {
   type Ctx,
-  callerWithSubmission,
   type Fields,
   type FormDeclaration,
   formGroup,
   formRoute,
+  getCallerWithSubmissionId,
   type Input,
   initialFormState,
   listPortals,
@@ -34,7 +34,7 @@ import {
   type SubmittedPortalForm,
 } from './portal.ts'
 import {createPublicUploadReceiver} from './public-uploads.ts'
-import {createRateLimiter, createTwoLevelLimiter} from './rate-limiter.ts'
+import {createRateLimiter, createSenderAndGlobalLimiter} from './rate-limiter.ts'
 import {hashReceiptCode} from './receipt-code.ts'
 import {createVisitCookie, type PortalVisit} from './visit.ts'
 
@@ -199,7 +199,7 @@ function followUpRoutes<S extends PortalSender>(
   visiting: VisitHandlers<S>,
 ) {
   const {address: path, visits, following, showVisit, letIn} = visiting
-  const additions = createTwoLevelLimiter({most: 30, seconds: 600}, {most: 600, seconds: 2})
+  const additions = createSenderAndGlobalLimiter({most: 30, seconds: 600}, {most: 600, seconds: 2})
   const takeFiles = createPublicUploadReceiver(deps)
 
   /**
@@ -224,7 +224,7 @@ function followUpRoutes<S extends PortalSender>(
   async function add(ctx: Ctx, {sender, visit}: SubmissionTrackingContext<S>, {keep, flash}: Addition) {
     // The sender may have entered a different receipt code in another tab since this page was shown.
     if (ctx.state.body.reference !== sender.reference) throw conflict('door.problem.other')
-    await transact(deps, asPortalSender(callerWithSubmission(ctx)), async (tx) => {
+    await transact(deps, asPortalSender(getCallerWithSubmissionId(ctx)), async (tx) => {
       await keep(tx)
       return path
     })

@@ -4,7 +4,7 @@ import type {Deps} from '#core'
 import {invalidField, Refusal} from '#lib'
 import {type Ctx, readUploadedFiles} from '#web'
 import {assertNotRateLimited} from './gate.ts'
-import {createTwoLevelLimiter} from './rate-limiter.ts'
+import {createSenderAndGlobalLimiter} from './rate-limiter.ts'
 
 const megabyte = 1024 * 1024
 const capacityMegabytes = 128
@@ -15,7 +15,7 @@ export const calculateTotalUploadLimitMb = (megabytes: number): number => Math.m
 
 export function createPublicUploadReceiver({clock}: Pick<Deps, 'clock'>) {
   // The quota is in megabytes: about 300 a day per network, and 2,000 a day in total.
-  const quota = createTwoLevelLimiter({most: 300, seconds: 288}, {most: 2000, seconds: 43})
+  const quota = createSenderAndGlobalLimiter({most: 300, seconds: 288}, {most: 2000, seconds: 43})
   const activeUploads = new Map<Ctx, {sender: string; size: number}>()
 
   /**

@@ -28,7 +28,7 @@ export function createRateLimiter({most, seconds}: RateLimit) {
 }
 
 /** Creates a rate limiter with one limit for each sender and another for all senders together. */
-export function createTwoLevelLimiter(each: RateLimit, together: RateLimit) {
+export function createSenderAndGlobalLimiter(each: RateLimit, together: RateLimit) {
   const own = createRateLimiter(each)
   const all = createRateLimiter(together)
   return {

@@ -1,7 +1,7 @@
 // An encrypted cookie remembers a sender's receipt code for a while. The server stores nothing about the visit.
 
 import type {Deps} from '#core'
-import {readJson, seal, unseal} from '#lib'
+import {decryptFieldText, encryptFieldText, readJson} from '#lib'
 import {type Ctx, readCookie} from '#web'
 
 const name = 'mukda_visit'
@@ -20,13 +20,16 @@ export function createVisitCookie({keys, clock, config}: Pick<Deps, 'keys' | 'cl
     ctx.append('Set-Cookie', `${name}=${value}; Path=${path}; HttpOnly; SameSite=Strict${secure}`)
   return {
     keep(ctx: Ctx, {code, isNew}: PortalVisit): void {
-      set(ctx, seal(keys, `visit ${path}`, JSON.stringify({code, isNew, until: Date.parse(clock.now()) + idleMs})))
+      set(
+        ctx,
+        encryptFieldText(keys, `visit ${path}`, JSON.stringify({code, isNew, until: Date.parse(clock.now()) + idleMs})),
+      )
     },
     end: (ctx: Ctx): void => set(ctx, '; Max-Age=0'),
     of(ctx: Ctx): PortalVisit | null {
       try {
         const {until, ...visit} = readJson<PortalVisit & {until: number}>(
-          unseal(keys, `visit ${path}`, readCookie(ctx, name) ?? ''),
+          decryptFieldText(keys, `visit ${path}`, readCookie(ctx, name) ?? ''),
         )
         return until > Date.parse(clock.now()) ? visit : null
       } catch {

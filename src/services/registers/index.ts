@@ -36,7 +36,7 @@ export const registers: Module = {
   name: 'registers',
   abilities,
   pages: {under: ['registers'], read: async () => (await import('./register.routes.ts')).registerRoutes},
-  search: {hears: ['Register'], sources: async () => (await import('./search.store.ts')).sources},
+  search: {hears: ['Register'], sources: async () => (await import('./search.store.ts')).registerSearchSources},
   records: {
     Register: {
       label: 'register.one',

@@ -8,8 +8,8 @@ import {
   deleteExternalDocumentNumber,
   findExternalDocumentNumber,
   insertExternalDocumentNumber,
-  loadProvinceOutsideDocuments,
-  loadRegisterOutsideDocuments,
+  loadExternalDocumentsForRegister,
+  loadExternallyIssuedProvinceDocuments,
 } from './outside.store.ts'
 import {
   findOrInsertRegisterKind,
@@ -81,7 +81,7 @@ export async function issueFromLockedRegister(
   const known = wanted.manner === 'next' ? undefined : await findRegisterNumber(tx.db, register.id, number)
   if (known?.state === 'taken') throw await buildNumberInUseRefusal(tx, deps, known, register.year)
   const outsideDocument =
-    wanted.manner === 'next' ? undefined : (await loadRegisterOutsideDocuments(tx.db, register)).get(number)
+    wanted.manner === 'next' ? undefined : (await loadExternalDocumentsForRegister(tx.db, register)).get(number)
   if (outsideDocument) throw await buildNumberInUseRefusal(tx, deps, outsideDocument, register.year)
   if (wanted.manner === 'reserved' && known?.state !== 'reserved')
     throw invalidField('number', 'register.problem.notReserved', {number})
@@ -185,7 +185,10 @@ export async function recordExternalDocumentNumber(
     throw invalidField('number', 'register.problem.used', {number: formatDocumentNumber(place)})
   }
   const running = Number(place.number)
-  if ((await loadProvinceOutsideDocuments(tx.db, unitId, place.year)).get(running)?.subjectId !== holder.subjectId)
+  if (
+    (await loadExternallyIssuedProvinceDocuments(tx.db, unitId, place.year)).get(running)?.subjectId !==
+    holder.subjectId
+  )
     return
   // The province's own document cannot have a number that its register gave to another record.
   const register = await lockRegister(

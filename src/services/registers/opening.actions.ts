@@ -3,7 +3,7 @@ import type {Reader, Tx} from '#core'
 import {invalidField} from '#lib'
 import type {Day} from '#thai'
 import {ensureRegisterKind} from './number.actions.ts'
-import {continueRegisterAfter} from './register.actions.ts'
+import {continueRegisterNumberingAfter} from './register.actions.ts'
 import {findRegisterForYear, hasRegisterEntries, lockRegister} from './register.store.ts'
 import {defaultRegisterKinds, registerYear} from './register.ts'
 
@@ -32,5 +32,5 @@ export async function setInitialRegisterNumber(
   tx.require('open', 'Register', {unitId: provinceId})
   const register = await lockRegister(tx.db, await ensureRegisterKind(tx, {provinceId, code}), registerYear(tx.today))
   if (await hasRegisterEntries(tx.db, register.id)) throw invalidField(field, 'register.problem.inUse')
-  await continueRegisterAfter(tx, register, lastNumber, field)
+  await continueRegisterNumberingAfter(tx, register, lastNumber, field)
 }

@@ -32,7 +32,7 @@ export const deleteExternalDocumentNumber = (db: Writer, subject: string, subjec
   db.deleteFrom('registerOutside').where('subject', '=', subject).where('subjectId', '=', subjectId).execute()
 
 /** Loads the documents that the province itself issued outside Mukda in a year, by running number. */
-export async function loadProvinceOutsideDocuments(
+export async function loadExternallyIssuedProvinceDocuments(
   db: Reader,
   unitId: string,
   year: number,
@@ -56,20 +56,20 @@ export async function loadProvinceOutsideDocuments(
 type Register = RegisterTable & {code?: string}
 
 /** Loads the outside documents whose numbers count as used in this register. Only the order register has any. */
-export async function loadRegisterOutsideDocuments(
+export async function loadExternalDocumentsForRegister(
   db: Reader,
   {kindId, code, unitId, year}: Register,
-): ReturnType<typeof loadProvinceOutsideDocuments> {
+): ReturnType<typeof loadExternallyIssuedProvinceDocuments> {
   const kind =
     code ?? (await db.selectFrom('registerKind').select('code').where('id', '=', kindId).executeTakeFirst())?.code
-  return kind === orderRegisterCode ? loadProvinceOutsideDocuments(db, unitId, year) : new Map()
+  return kind === orderRegisterCode ? loadExternallyIssuedProvinceDocuments(db, unitId, year) : new Map()
 }
 
 /**
  * Returns the register with `lastNumber` raised to the highest outside document number. A register that has issued no
  * number yet starts after that number.
  */
-export async function advancePastExternalNumbers<R extends Register>(db: Reader, register: R): Promise<R> {
-  const lastNumber = Math.max(register.lastNumber, ...(await loadRegisterOutsideDocuments(db, register)).keys())
+export async function skipExternallyUsedNumbers<R extends Register>(db: Reader, register: R): Promise<R> {
+  const lastNumber = Math.max(register.lastNumber, ...(await loadExternalDocumentsForRegister(db, register)).keys())
   return {...register, lastNumber, ...(register.lastNumber === register.begunAfter && {begunAfter: lastNumber})}
 }

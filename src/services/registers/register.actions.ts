@@ -9,7 +9,7 @@ import {
   issueFromLockedRegister,
   type RegisterNumberRequest,
 } from './number.actions.ts'
-import {loadRegisterOutsideDocuments} from './outside.store.ts'
+import {loadExternalDocumentsForRegister} from './outside.store.ts'
 import {
   findNextFreeNumbers,
   findRegisterNumber,
@@ -103,18 +103,18 @@ export async function setRegisterStart(
 ): Promise<void> {
   const register = await lockEditableRegister(tx, registerId)
   if (register.version !== version) throw conflict('register.problem.changed')
-  await continueRegisterAfter(tx, register, lastNumber, 'lastNumber', reason)
+  await continueRegisterNumberingAfter(tx, register, lastNumber, 'lastNumber', reason)
 }
 
 /** Makes a locked register continue after `lastNumber`. A validation error is reported at `field`. */
-export async function continueRegisterAfter(
+export async function continueRegisterNumberingAfter(
   tx: Tx,
   register: RegisterTable,
   lastNumber: number,
   field: string,
   reason: string | null = null,
 ): Promise<void> {
-  const last = Math.max(0, ...(await loadRegisterOutsideDocuments(tx.db, register)).keys())
+  const last = Math.max(0, ...(await loadExternalDocumentsForRegister(tx.db, register)).keys())
   if (lastNumber < last) throw invalidField(field, 'register.problem.belowRecorded', {last})
   await updateRegister(tx.db, register, {lastNumber, begunAfter: lastNumber})
   tx.record({

@@ -1,6 +1,6 @@
 import {type Ability, lockRow, type Reader, updateRow, upsert, visible, type Writer} from '#core'
 import {newId} from '#lib'
-import {advancePastExternalNumbers, loadProvinceOutsideDocuments} from './outside.store.ts'
+import {loadExternallyIssuedProvinceDocuments, skipExternallyUsedNumbers} from './outside.store.ts'
 import {orderRegisterCode} from './register.ts'
 import type {NumberState, RegisterKindTable, RegisterNumberTable, RegisterTable} from './tables.ts'
 
@@ -36,7 +36,7 @@ export async function findNextFreeNumbers(
 
 /** Returns the register with `lastNumber` raised until the next number is unused. */
 async function withEffectiveLastNumber<R extends RegisterTable>(db: Reader, row: R): Promise<R> {
-  const register = await advancePastExternalNumbers(db, row)
+  const register = await skipExternallyUsedNumbers(db, row)
   const [next = 1] = await findNextFreeNumbers(db, register, 1)
   return {...register, lastNumber: next - 1}
 }
@@ -172,7 +172,9 @@ export const provinceName = async (db: Reader, id: string): Promise<string> =>
 /** The number that the province's next order of a year would get. */
 export async function nextOrderNumber(db: Reader, unitId: string, year: number): Promise<number> {
   const register = await findRegisterForYear(db, {provinceId: unitId, code: orderRegisterCode}, year)
-  return Math.max(register?.lastNumber ?? 0, ...(await loadProvinceOutsideDocuments(db, unitId, year)).keys()) + 1
+  return (
+    Math.max(register?.lastNumber ?? 0, ...(await loadExternallyIssuedProvinceDocuments(db, unitId, year)).keys()) + 1
+  )
 }
 
 /** The province whose registers an ability may edit; null where there is none. */

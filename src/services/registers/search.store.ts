@@ -29,4 +29,4 @@ const numbers = createIndexedSource({
   }),
 })
 
-export const sources = [numbers]
+export const registerSearchSources = [numbers]

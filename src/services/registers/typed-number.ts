@@ -4,7 +4,7 @@ import type {Deps, Reader, Tx} from '#core'
 import type {Message} from '#lib'
 import type {Day} from '#thai'
 import {type NumberedDocument, type RegisterKey, recordExternalDocumentNumber} from './number.actions.ts'
-import {loadRegisterOutsideDocuments} from './outside.store.ts'
+import {loadExternalDocumentsForRegister} from './outside.store.ts'
 import {findRegisterForYear, findRegisterNumber, hasRegisterEntries, provinceName} from './register.store.ts'
 import {formatDocumentNumber, parseDocumentNumber, registerYear} from './register.ts'
 
@@ -52,7 +52,7 @@ export async function validateTypedNumber(
   const values = {number: formatDocumentNumber(running), next: formatDocumentNumber({number: next, year: running.year})}
   const entry = await findRegisterNumber(db, register.id, running.number)
   const holder =
-    entry?.state === 'taken' ? entry : (await loadRegisterOutsideDocuments(db, register)).get(running.number)
+    entry?.state === 'taken' ? entry : (await loadExternalDocumentsForRegister(db, register)).get(running.number)
   const isSameDocument = typed.cited && !entry?.subject && holder?.takenOn === typed.on
   if (!holder || isSameDocument) return null
   return {key: typed.cited ? 'register.problem.givenCited' : 'register.problem.givenTyped', values}

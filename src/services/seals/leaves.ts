@@ -22,7 +22,7 @@ export const hasValidEventMac = (keys: Keys, event: StoredEvent): boolean =>
 
 export const serialiseMerkleLeaf = ({id, digest}: AuditEventMerkleLeaf): string => `${id} ${digest}`
 
-export const calculateLeavesRoot = (leaves: readonly AuditEventMerkleLeaf[]): string =>
+export const calculateEventsMerkleRoot = (leaves: readonly AuditEventMerkleLeaf[]): string =>
   merkleRoot(leaves.map(serialiseMerkleLeaf))
 
 /**
@@ -31,7 +31,11 @@ export const calculateLeavesRoot = (leaves: readonly AuditEventMerkleLeaf[]): st
  */
 const truncateDigest = (digest: string) => digest.slice(0, 16)
 
-export const encryptLeaves = (keys: Keys, number: number, leaves: readonly AuditEventMerkleLeaf[]): Buffer =>
+export const encryptSealedEventDigests = (
+  keys: Keys,
+  number: number,
+  leaves: readonly AuditEventMerkleLeaf[],
+): Buffer =>
   sealBytes(
     keys.field,
     `trail seal ${number}`,
@@ -42,7 +46,11 @@ export const encryptLeaves = (keys: Keys, number: number, leaves: readonly Audit
  * Decrypts a seal's short digests, keyed by event id. Returns null if the data is damaged or the keys have been rotated
  * since.
  */
-export function decryptLeaves(keys: Keys, number: number, encrypted: Uint8Array): Map<string, string> | null {
+export function decryptSealedEventDigests(
+  keys: Keys,
+  number: number,
+  encrypted: Uint8Array,
+): Map<string, string> | null {
   try {
     return new Map(readJson<[string, string][]>(unsealBytes(keys.field, `trail seal ${number}`, encrypted).toString()))
   } catch {
@@ -56,7 +64,7 @@ export type SealedEventDifference = {event: string; problem: 'altered' | 'remove
  * Compares the audit events as they are now with the digests stored when they were sealed, and lists the differences.
  * An event is reported as reordered if its digest has moved to it from another event id.
  */
-export function compareSealedLeaves(
+export function compareEventsWithSealedDigests(
   sealed: ReadonlyMap<string, string>,
   leaves: readonly AuditEventMerkleLeaf[],
 ): SealedEventDifference[] {

@@ -3,7 +3,13 @@ import {setImmediate as nextTurn} from 'node:timers/promises'
 import {encodeTime} from 'ulid'
 import {type Deps, isRestoring, retryOnLockConflict, type Tx} from '#core'
 import {hasClockLeapt, pluckIds, requireTrustedClock} from '#lib'
-import {buildSealLeaf, calculateLeavesRoot, encryptLeaves, hasValidEventMac, type StoredEvent} from './leaves.ts'
+import {
+  buildSealLeaf,
+  calculateEventsMerkleRoot,
+  encryptSealedEventDigests,
+  hasValidEventMac,
+  type StoredEvent,
+} from './leaves.ts'
 import {
   eventsBetween,
   eventsWithIds,
@@ -11,7 +17,7 @@ import {
   findSealCoveringEvent,
   insertSeal,
   keyRetiredEventType,
-  loadLateSealedIds,
+  loadLateSealedEventIds,
   sealBatchSize,
   sealByNumber,
   selectSealPublicKeys,
@@ -43,14 +49,14 @@ async function appendSeal({db, keys}: SealDeps, last: SealRow | undefined, event
     events: (last?.events ?? 0) + events.length,
     sealedAt,
     since: last?.since ?? sealedAt,
-    root: calculateLeavesRoot(leaves),
+    root: calculateEventsMerkleRoot(leaves),
     previous: last ? sealHash(last) : noPreviousSealHash,
   })
   const row = {
     ...seal,
     lastEventId: (isLate ? last?.lastEventId : events.at(-1)?.id) ?? '',
     lateIds: isLate ? JSON.stringify(pluckIds(events)) : null,
-    leaves: encryptLeaves(keys, seal.number, leaves),
+    leaves: encryptSealedEventDigests(keys, seal.number, leaves),
     mac: events.every((event) => hasValidEventMac(keys, event)) ? calculateTrailSealMac(keys, seal) : null,
   }
   try {
@@ -94,7 +100,7 @@ export async function sealTrail(deps: SealDeps): Promise<Seal> {
 export async function sealLateCommittedEvents(deps: SealDeps, ids: readonly string[]): Promise<void> {
   for (let at = 0; at < ids.length; ) {
     const last = await findNewestTrailSeal(deps.db)
-    const sealed = await loadLateSealedIds(deps.db, last?.number ?? 0)
+    const sealed = await loadLateSealedEventIds(deps.db, last?.number ?? 0)
     const events = await eventsWithIds(
       deps.db,
       ids.slice(at, at + sealBatchSize).filter((id) => !sealed.has(id)),

@@ -82,7 +82,7 @@ export const loadEncryptedMerkleLeaves = async (db: Reader, number: number): Pro
 export const parseLateEventIds = ({lateIds}: Pick<SealRow, 'lateIds'>): string[] =>
   lateIds?.match(/\w{26}/g)?.slice(0, sealBatchSize) ?? []
 
-export async function loadLateSealedIds(db: Reader, last: number): Promise<Set<string>> {
+export async function loadLateSealedEventIds(db: Reader, last: number): Promise<Set<string>> {
   const rows = await db
     .selectFrom('trailSeal')
     .select('lateIds')

@@ -55,5 +55,5 @@ export async function findDisposedEventIds(db: Reader, ids: string[]): Promise<S
  * Lists the events that `loadNextEventBatch` would miss, because MariaDB sorts an id that begins with a control
  * character before the empty string.
  */
-export const listEventsBeforeEmptyId = (db: Reader) =>
+export const listEventsMissedByPaging = (db: Reader) =>
   db.selectFrom('event').select('id').where('id', '<=', '').execute()

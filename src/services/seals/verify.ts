@@ -6,9 +6,9 @@ import {type Deps, pendingMigrations, type Reader} from '#core'
 import {
   type AuditEventMerkleLeaf,
   buildSealLeaf,
-  calculateLeavesRoot,
-  compareSealedLeaves,
-  decryptLeaves,
+  calculateEventsMerkleRoot,
+  compareEventsWithSealedDigests,
+  decryptSealedEventDigests,
   hasValidEventMac,
   type StoredEvent,
 } from './leaves.ts'
@@ -17,7 +17,7 @@ import {
   findNewestTrailSeal,
   listKeyRetirementEvents,
   loadEncryptedMerkleLeaves,
-  loadLateSealedIds,
+  loadLateSealedEventIds,
   parseLateEventIds,
   sealByNumber,
   streamTrailSealsUpTo,
@@ -32,7 +32,7 @@ import {
   sealHash,
 } from './seal.ts'
 import type {SealRow} from './tables.ts'
-import {listEventsBeforeEmptyId, loadNextEventBatch, verificationBatchSize} from './verify.store.ts'
+import {listEventsMissedByPaging, loadNextEventBatch, verificationBatchSize} from './verify.store.ts'
 import {
   findRecordsWithoutAuditEvent,
   type TrailProblem,
@@ -122,9 +122,9 @@ export async function verifyTrail(
     walk.macsFrom = ''
   }
   for await (const problems of findRecordsWithoutAuditEvent({db, modules}, pending.length > 0)) report(walk, problems)
-  for (const {id} of await listEventsBeforeEmptyId(db)) report(walk, [{event: id, problem: 'inserted'}])
+  for (const {id} of await listEventsMissedByPaging(db)) report(walk, [{event: id, problem: 'inserted'}])
 
-  const late = newest ? await loadLateSealedIds(db, found.seals) : new Set()
+  const late = newest ? await loadLateSealedEventIds(db, found.seals) : new Set()
   let previous = noPreviousSealHash
   let after = ''
   for await (const seal of streamTrailSealsUpTo(db, found.seals)) {
@@ -190,7 +190,7 @@ async function verifySeal(
   events: StoredEvent[],
 ): Promise<AuditEventMerkleLeaf[]> {
   const leaves = events.map(buildSealLeaf)
-  const hasItsRoot = calculateLeavesRoot(leaves) === seal.root
+  const hasItsRoot = calculateEventsMerkleRoot(leaves) === seal.root
   if (hasItsRoot && seal.mac === calculateTrailSealMac(walk.keys, seal)) {
     walk.hasSeenMac ||= events.length > 0
     return leaves
@@ -210,17 +210,17 @@ async function reportSealDifferences(
   events: StoredEvent[],
 ): Promise<AuditEventMerkleLeaf[]> {
   const {db, keys, found} = walk
-  const sealed = decryptLeaves(keys, seal.number, await loadEncryptedMerkleLeaves(db, seal.number))
+  const sealed = decryptSealedEventDigests(keys, seal.number, await loadEncryptedMerkleLeaves(db, seal.number))
   const leaves: AuditEventMerkleLeaf[] = []
   for (const event of events)
     if (sealed && !sealed.has(event.id) && hasValidEventMac(keys, event)) found.late.push(event.id)
     else leaves.push(buildSealLeaf(event))
-  const named = sealed ? compareSealedLeaves(sealed, leaves) : []
+  const named = sealed ? compareEventsWithSealedDigests(sealed, leaves) : []
   const ids = new Set(named.map(({event}) => event))
   // If the stored leaves cannot be decrypted, the MACs still show which events were altered.
   const forged = findForgedEvents(walk, events, sealed ? walk.macsFrom : '')
   report(walk, [...named, ...forged.filter(({event}) => !ids.has(event))])
-  if (named.length === 0 && calculateLeavesRoot(leaves) !== seal.root)
+  if (named.length === 0 && calculateEventsMerkleRoot(leaves) !== seal.root)
     report(walk, [buildSealIssue(seal, 'seal-differs')])
   return leaves
 }

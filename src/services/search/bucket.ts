@@ -1,6 +1,6 @@
 // Groups search entries into sixteen buckets per date. The latest date has the lowest bucket numbers, so that a search
 // decodes only as much of a trigram's bucket list as one page needs.
-import {type Buckets, sumByteLengths} from '#core'
+import {type SortedBucketNumbers, sumByteLengths} from '#core'
 import {type Day, dayNumber, endOfTime} from '#thai'
 
 /** The bucket of entries whose trigrams are not indexed yet. */
@@ -92,7 +92,11 @@ const sizes = [16, 64, 256, 1024]
  * as the bucket lists of its trigrams. Batches cover whole days, latest first, and grow in size. Each batch is padded
  * to a fixed length by repeating a bucket, so that the same few SQL statements can be reused.
  */
-export function* findCandidateSearchBuckets(words: Uint8Array[][][], from: Day | null, to: Day): Generator<Buckets> {
+export function* findCandidateSearchBuckets(
+  words: Uint8Array[][][],
+  from: Day | null,
+  to: Day,
+): Generator<SortedBucketNumbers> {
   let lot = 0
   for (const buckets of intersectBucketLists(
     words,

@@ -5,7 +5,7 @@ import {once} from '#lib'
 import {updateSearchIndex} from './sources.ts'
 
 export {createIndexedSource} from './entry.store.ts'
-export type {SearchPage} from './pages.ts'
+export type {SearchablePage} from './pages.ts'
 export {parseSearchCursor, selectLookupWords} from './search.ts'
 export type {SearchRequest, SearchSource} from './source.ts'
 

@@ -16,7 +16,7 @@ import {findNavEntry, listNavEntries} from '#web'
 import type {QueryVariant} from './query.ts'
 
 /** A page or form that the search offers although it has no entry in the navigation. */
-export type SearchPage = {
+export type SearchablePage = {
   /** The message key of the page's name. */
   label: string
   /** `:own` stands for the id of the reader's personnel file. A reader without a file is not offered such a page. */
@@ -28,7 +28,7 @@ export type SearchPage = {
 
 declare module '#core' {
   interface Module {
-    searchPages?(): Promise<SearchPage[]>
+    searchPages?(): Promise<SearchablePage[]>
   }
 }
 
@@ -92,7 +92,7 @@ const hasAll = (text: string, readings: string[][]): boolean =>
  * Finds pages by their Thai or English name, then by keywords, then by the individual words of a Thai phrase. Shorter
  * names are closer matches and come first. Falls back to the pages of matching help tasks.
  */
-export async function findPages(
+export async function findPagesMatchingQuery(
   deps: Deps,
   caller: Caller,
   readings: readonly QueryVariant[],

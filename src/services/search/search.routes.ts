@@ -2,12 +2,12 @@ import type {Deps} from '#core'
 import {invalid, refusalHttpStatus} from '#lib'
 import {type Ctx, parseQueryParams, type Routes, show, translatorFor, wantsJson} from '#web'
 import {zodErrorToFieldErrors} from '#web/fields'
-import {findHelpHits, findPages} from './pages.ts'
+import {findHelpHits, findPagesMatchingQuery} from './pages.ts'
 import {parseSearchQuery} from './query.ts'
 import {buildSearchSuggestions, type SearchResults, searchPage} from './search.page.ts'
 import {isQueryLongEnough, type SearchQuery, searchForm, searchPath} from './search.ts'
 import {type SearchKind, searchKinds, undatedSearchKinds} from './source.ts'
-import {findSearchHits, findSimilarHits, loadAbbreviations, loadSearchSources} from './sources.ts'
+import {findFuzzySearchHits, findSearchHits, loadAbbreviations, loadSearchSources} from './sources.ts'
 
 const hitLimits = {suggested: 3, ofEachKind: 5, ofOneKind: 30}
 
@@ -78,14 +78,14 @@ async function runSearch(
     limits.after || hasAbbreviation ? [] : groups.flatMap(({kind, hits}) => (hits.length === 0 ? kind : []))
   return {
     asked: params,
-    similar: await findSimilarHits(deps, caller.ability, notFound, {
+    similar: await findFuzzySearchHits(deps, caller.ability, notFound, {
       ...readings[0],
       ...limits,
       limit: maxHits,
       number: '',
     }),
     readings,
-    pages: only || from || to ? [] : await findPages(deps, caller, readings, translatorFor(ctx)),
+    pages: only || from || to ? [] : await findPagesMatchingQuery(deps, caller, readings, translatorFor(ctx)),
     help: only || from || to ? [] : findHelpHits(caller, readings, lang),
     groups: groups
       .filter(({hits}) => hits.length > 0)

@@ -29,7 +29,7 @@ export async function findSearchHits(
 }
 
 /** Finds records of the given types whose names almost match the query. */
-export async function findSimilarHits(
+export async function findFuzzySearchHits(
   deps: Deps,
   ability: Ability,
   among: SearchKind[],

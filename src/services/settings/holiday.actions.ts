@@ -12,7 +12,7 @@ import {
 import {type HolidayEntry, mergeHolidayChanges, parseHolidayYear} from './holiday.ts'
 import {buildSetByColumns} from './setting.actions.ts'
 import {buildHolidayChangeAlert} from './setting.alert.ts'
-import type {HolidayChangeTable, HolidayVerb} from './tables.ts'
+import type {HolidayChangeKind, HolidayChangeTable} from './tables.ts'
 
 /**
  * Adds an office-defined holiday.
@@ -50,7 +50,14 @@ async function findHolidayEntry(tx: Tx, day: Day): Promise<HolidayEntry | null> 
 
 const changedMeanwhile = (theirs: unknown) => conflict('refusal.changed', {theirs})
 
-async function recordChange(tx: Tx, day: Day, verb: HolidayVerb, name: string | null, reason: string, version: number) {
+async function recordChange(
+  tx: Tx,
+  day: Day,
+  verb: HolidayChangeKind,
+  name: string | null,
+  reason: string,
+  version: number,
+) {
   await insertChanges(tx, [{...buildSetByColumns(tx), id: newId(), day, verb, name, reason, version: version + 1}])
   tx.record({
     ...eventByVerb[verb],
@@ -62,7 +69,7 @@ async function recordChange(tx: Tx, day: Day, verb: HolidayVerb, name: string | 
   })
 }
 
-const eventByVerb: Record<HolidayVerb, {type: string}> = {
+const eventByVerb: Record<HolidayChangeKind, {type: string}> = {
   added: {type: 'settings.holiday.added'},
   removed: {type: 'settings.holiday.removed'},
   restored: {type: 'settings.holiday.restored'},
@@ -94,7 +101,7 @@ export async function addHolidayYear(tx: Tx, input: {year: number; days: string;
   const before = mergeHolidayChanges(shipped, {latest, years}).filter(({removed}) => !removed)
   const gone = before.filter(({day}) => !listed.has(day))
   const known = new Set(before.map(({day}) => day))
-  const buildChange = (day: Day, verb: HolidayVerb, name: string | null): HolidayChangeTable => {
+  const buildChange = (day: Day, verb: HolidayChangeKind, name: string | null): HolidayChangeTable => {
     const version = (latest.get(day)?.version ?? 0) + 1
     return {...buildSetByColumns(tx), id: newId(), day, verb, name, reason: input.reason, version}
   }

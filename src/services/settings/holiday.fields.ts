@@ -2,7 +2,7 @@
 import {field, type Input} from '#web'
 import {requiredText} from '#web/fields'
 import {buddhistYearSchema} from './holiday.ts'
-import {seenVersionField} from './setting.fields.ts'
+import {hiddenSettingVersionField} from './setting.fields.ts'
 
 const reason = field.textarea(1000, {label: 'setting.reason', help: 'setting.holiday.reasonHelp', rows: 3})
 
@@ -13,7 +13,7 @@ export const newHolidayFields = {
 }
 export type NewHoliday = Input<typeof newHolidayFields>
 
-export const holidayChangeFields = {reason, version: seenVersionField}
+export const holidayChangeFields = {reason, version: hiddenSettingVersionField}
 export type HolidayChange = Input<typeof holidayChangeFields>
 
 export const holidayYearFields = {

@@ -2,7 +2,7 @@ import type {Translate} from '#core'
 import {buddhistOffset, formatDay, type Lang, weekdayOf} from '#thai'
 import {callout, type ShownForm} from '#web'
 import type {HolidayEntry} from './holiday.ts'
-import {refusedCallout} from './setting.page.ts'
+import {buildRejectedChangeCallout} from './setting.page.ts'
 import type {HolidayChangeTable} from './tables.ts'
 
 const holidaysPath = '/settings/holidays'
@@ -65,7 +65,13 @@ export function holidaysPage({year, years, lines, may, t, lang}: YearPage) {
 /** The page of the form that adds a day or a whole year. */
 export function holidayFormPage(titleKey: string, action: string, {form, state}: ShownForm, t: Translate) {
   const title = t(titleKey)
-  return {title, crumbs: crumbsTo(t, {label: title, href: null}), form, refused: refusedCallout(state, t), action}
+  return {
+    title,
+    crumbs: crumbsTo(t, {label: title, href: null}),
+    form,
+    refused: buildRejectedChangeCallout(state, t),
+    action,
+  }
 }
 
 /** Formats holidays one per line, in the format that `parseHolidayYear` reads. */
@@ -105,7 +111,7 @@ export function holidayPage({line, changes, may, shown: {form, state}, t, lang}:
     back: `${holidaysPath}?year=${year}`,
     can: {change: may},
     form,
-    refused: refusedCallout(state, t),
+    refused: buildRejectedChangeCallout(state, t),
     history: changes.map((change) => ({
       what: t(`setting.holiday.said.${change.verb}`),
       who: change.setByName,

@@ -1,6 +1,6 @@
 // Holidays: the shipped table, with the office's changes of single days and whole years.
 import type {Problem} from '#lib'
-import {buddhistOffset, type Certainty, type Day, type Holiday, readThaiDate, yearOf} from '#thai'
+import {buddhistOffset, type Day, type Holiday, type HolidayListCertainty, readThaiDate, yearOf} from '#thai'
 import {wholeNumber} from '#web/fields'
 import type {HolidayChangeTable} from './tables.ts'
 
@@ -15,7 +15,7 @@ export type HolidayEntry = {
   nameTh: string
   nameEn: string
   source: 'shipped' | 'office'
-  certainty: Certainty
+  certainty: HolidayListCertainty
   /** Removed by the office, which is open on that day. */
   removed: boolean
   change: HolidayChangeTable | null

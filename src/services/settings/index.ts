@@ -17,10 +17,10 @@ export {holidayCalendar} from './holiday.store.ts'
 export {listDisabledModules, moduleDependencies} from './optional-modules.ts'
 export {findUnrecordedPeriod, type RecordKeepingStartSource, type UnrecordedPeriod} from './records-begin.ts'
 export {changeSetting, changeSettings} from './setting.actions.ts'
-export {refusedCallout} from './setting.page.ts'
+export {buildRejectedChangeCallout} from './setting.page.ts'
 export {
+  isBuiltInTextVerified,
   isSettingStored,
-  isSourceConfirmed,
   letterPrefix,
   listEarliestDates,
   listSettingVersions,

@@ -25,7 +25,7 @@ export type UnrecordedPeriod = {beginsOn: Day | null; isWhole: boolean; text: st
  * dated more than a year before the next one is ignored, as an old case that was entered later. The result is rounded
  * down to the first of the month, because a record's exact date may be secret.
  */
-export function inferRecordsStart(days: readonly Day[]): Day | null {
+export function inferRecordKeepingStartDate(days: readonly Day[]): Day | null {
   const sorted = days.toSorted()
   const first = sorted.find((day, at) => daysBetween(day, sorted[at + 1] ?? day) <= 366)
   return first ? dayFromParts(yearOf(first), monthOf(first), 1) : null
@@ -39,7 +39,7 @@ export async function findUnrecordedPeriod(
   t: Translate,
 ): Promise<UnrecordedPeriod | null> {
   const beginsOn =
-    (await readSetting(db, source.setting, today)) || inferRecordsStart(await source.firstDays(db, today))
+    (await readSetting(db, source.setting, today)) || inferRecordKeepingStartDate(await source.firstDays(db, today))
   if (beginsOn === null) return {beginsOn, isWhole: true, text: t('setting.records.notBegun')}
   if (beginsOn <= from) return null
   const isWhole = beginsOn > until

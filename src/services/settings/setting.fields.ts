@@ -14,7 +14,7 @@ import {
 import {getSettingDefinition, optionalModules, type SettingKey, settingFieldLabels, switchValues} from './setting.ts'
 
 /** The hidden field with the version that the user saw. It defaults to 0 for a setting that was never changed. */
-export const seenVersionField = field.hidden(
+export const hiddenSettingVersionField = field.hidden(
   optionalWholeNumber(0, Number.MAX_SAFE_INTEGER).transform((version) => version ?? 0),
 )
 
@@ -24,7 +24,7 @@ export const settingFields = {
   from: field.date({label: 'setting.from', help: 'setting.fromHelp', optional: true}),
   to: field.date({label: 'setting.to', help: 'setting.toHelp', optional: true}),
   reason: field.textarea(1000, {label: 'setting.reason', help: 'setting.reasonHelp', rows: 3}),
-  version: seenVersionField,
+  version: hiddenSettingVersionField,
 }
 export type SettingChange = Input<typeof settingFields>
 

@@ -71,7 +71,7 @@ export function settingPage(key: SettingKey, rows: SettingTable[], today: Day, {
     ...pageHead(now.label, {label: t('setting.title'), href: '/settings'}),
     setting: now,
     form,
-    refused: refusedCallout(state, t),
+    refused: buildRejectedChangeCallout(state, t),
     items: rows.map((each) => ({
       value: settingValue(key, readJson(each.value), t),
       from: each.fromDay,
@@ -87,5 +87,5 @@ export function settingPage(key: SettingKey, rows: SettingTable[], today: Day, {
 }
 
 /** Builds the callout above a form that explains why the submitted change was rejected. */
-export const refusedCallout = ({refused}: FormState, t: Translate) =>
+export const buildRejectedChangeCallout = ({refused}: FormState, t: Translate) =>
   refused && callout('attention', t(refused.key, refused.values))

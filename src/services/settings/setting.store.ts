@@ -34,8 +34,10 @@ export async function readSetting<K extends SettingKey>(db: Reader, key: K, day:
  * publication. The confirmation is stored as the setting `key`. It applies to all dates, so the latest value without an
  * end date is read.
  */
-export const isSourceConfirmed = async (db: Reader, key: Extract<SettingKey, `${string}Checked`>): Promise<boolean> =>
-  (await readSetting(db, key, '9999-12-31')) === 'on'
+export const isBuiltInTextVerified = async (
+  db: Reader,
+  key: Extract<SettingKey, `${string}Checked`>,
+): Promise<boolean> => (await readSetting(db, key, '9999-12-31')) === 'on'
 
 /**
  * Reads the prefix of the office's letter numbers.

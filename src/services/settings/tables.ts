@@ -24,7 +24,7 @@ export type SettingTable = SetBy & {
   version: number
 }
 
-export type HolidayVerb = 'added' | 'removed' | 'restored'
+export type HolidayChangeKind = 'added' | 'removed' | 'restored'
 
 /**
  * An office's change to one date in the built-in holiday table. If a date has several changes, the one with the highest
@@ -33,7 +33,7 @@ export type HolidayVerb = 'added' | 'removed' | 'restored'
 export type HolidayChangeTable = SetBy & {
   id: string
   day: string
-  verb: HolidayVerb
+  verb: HolidayChangeKind
   name: string | null
   version: number
 }

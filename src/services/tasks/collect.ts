@@ -1,5 +1,5 @@
 import {type Caller, type Deps, listEnabledModules, type Module} from '#core'
-import type {AccountCaller} from './source.ts'
+import type {CallerWithAccount} from './source.ts'
 import type {Task} from './task.ts'
 
 type Options = {
@@ -9,7 +9,7 @@ type Options = {
   onError?: (error: unknown) => Task[]
 }
 
-const hasAccount = (caller: Caller): caller is AccountCaller => caller.actor.accountId !== null
+const hasAccount = (caller: Caller): caller is CallerWithAccount => caller.actor.accountId !== null
 
 /**
  * Collects a user's tasks. All relevant sources are queried concurrently, so that a database server can work in

@@ -2,12 +2,18 @@
 // notifications read them.
 export {collectAvailableTasks, collectTasks} from './collect.ts'
 export {listIncompleteSetupChecklists, type SetupChecklist} from './first-steps.ts'
-export {buildTaskQueue, expandTaskItems, type QueuedTask, type TaskQueueSection, taskQueueDays} from './queue.ts'
 export {
-  type AccountCaller,
+  buildTaskQueue,
+  expandTaskItems,
+  type QueuedTask,
+  type TaskQueueSection,
+  taskQueueLookaheadDays,
+} from './queue.ts'
+export {
   allOfficialsAudience,
   allUsersAudience,
   audienceWithPermission,
+  type CallerWithAccount,
   combineTaskAudiences,
   defineTaskSource,
   type ReadTasks,
@@ -15,8 +21,8 @@ export {
 } from './source.ts'
 export {
   buildSummaryTask,
+  buildTaskItemsIfSingle,
   filterActionableTasks,
-  includeItemIfSingle,
   isTaskPending,
   loadTaskItems,
   maxTaskItems,

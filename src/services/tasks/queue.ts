@@ -4,7 +4,7 @@ import {addDays, type Day} from '#thai'
 import {filterActionableTasks, maxTaskItems, type Task} from './task.ts'
 
 /** Work that is due after more days than this is not in the queue yet. */
-export const taskQueueDays = 30
+export const taskQueueLookaheadDays = 30
 
 /** A task without a due date is ranked as if it were due in this many days. */
 const undatedDays = 7
@@ -30,7 +30,7 @@ function chooseSection({isRunning, kind, dueOn, tone}: Task, today: Day): TaskQu
   if (isRunning) return 'running'
   if (kind === 'signature' || kind === 'request') return kind
   if (dueOn ? dueOn <= today : tone === 'breached') return 'overdue'
-  return dueOn && dueOn > addDays(today, taskQueueDays) ? 'later' : 'soon'
+  return dueOn && dueOn > addDays(today, taskQueueLookaheadDays) ? 'later' : 'soon'
 }
 
 /** Returns the tasks that the user must act on, without duplicates, most urgent first. */

@@ -3,9 +3,9 @@ import type {Lang} from '#thai'
 import type {Panel} from '#web'
 import type {Task} from './task.ts'
 
-export type AccountCaller = Caller & {actor: {accountId: string}}
+export type CallerWithAccount = Caller & {actor: {accountId: string}}
 
-export type ReadTasks = (deps: Deps, caller: AccountCaller) => Promise<Task[]>
+export type ReadTasks = (deps: Deps, caller: CallerWithAccount) => Promise<Task[]>
 
 type TaskAudience = (caller: Caller, deps: Pick<Deps, 'config' | 'modules'>) => boolean
 

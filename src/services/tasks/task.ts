@@ -101,7 +101,7 @@ export const buildSummaryTask = (key: string, count: number, href: string, more?
  * Returns the `items` property for a summary task that covers exactly one record, so that the Today page can name the
  * record and link to its form. Returns an empty object for any other count.
  */
-export const includeItemIfSingle = (count: number, item: TaskItem): Pick<Task, 'items'> =>
+export const buildTaskItemsIfSingle = (count: number, item: TaskItem): Pick<Task, 'items'> =>
   count === 1 ? {items: [item]} : {}
 
 /** Loads the records of a summary task, but only if there are few enough to list on the Today page. */

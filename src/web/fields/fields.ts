@@ -113,7 +113,7 @@ export const multipleChoiceSchema = <const V extends string>(values: readonly V[
     .transform((sent, context) => [sent ?? []].flat().map((text) => parseChoice(values, text, context)))
 
 /** The distinct values of the ticked checkboxes, unvalidated, for an action that validates them itself. */
-export const optionalTickedValues = () =>
+export const optionalCheckboxValuesSchema = () =>
   z
     .union([z.string(), z.array(z.string())])
     .nullish()
@@ -125,7 +125,7 @@ export const optionalTickedValues = () =>
 const maxTicked = 1000
 
 /** The distinct IDs of the ticked checkboxes. At least one is required. */
-export const requiredTickedIds = () =>
+export const requiredCheckboxIdsSchema = () =>
   z
     .union([z.string(), z.array(z.string())])
     .nullish()

@@ -65,7 +65,7 @@ export type FormBaseline = {
  * Parses the baseline (the hashes of the form's original values) that a request submitted. Returns null if it is
  * missing, or if its record version differs from the submitted `version` field.
  */
-export function readBaseline(keys: Keys, ctx: Ctx): FormBaseline | null {
+export function readOriginalFormValueHashes(keys: Keys, ctx: Ctx): FormBaseline | null {
   const {baseline, version} = ctx.state.body
   const [, ofVersion, entries = ''] = /^(\d+)\.([\w-]+)$/.exec(String(baseline)) ?? []
   if (ofVersion === undefined || ofVersion !== version) return null

@@ -34,4 +34,4 @@ export function assignVisibilityConditionNumbers(
   }
 }
 
-export type NumberedConditions = ReturnType<typeof assignVisibilityConditionNumbers>
+export type NumberedVisibilityConditions = ReturnType<typeof assignVisibilityConditionNumbers>

@@ -9,7 +9,7 @@ import {flattenFormFields, type ResolvedFields} from './field-set.ts'
 import type {FormState} from './form-route.ts'
 
 /** A value derived from a record, such as a deadline, formatted for display. Labels must be unique within a list. */
-export type Consequence = {label: string; value: string | null}
+export type LabelledDerivedValue = {label: string; value: string | null}
 
 /**
  * The hidden field that holds a hash of the confirmation questions the user has seen. An API client that omits it is
@@ -84,11 +84,11 @@ export function listTableRowQuestions({fields, body, stored, messages}: SentText
 }
 
 export function describeConsequenceChanges(
-  before: readonly Consequence[],
-  after: readonly Consequence[],
+  before: readonly LabelledDerivedValue[],
+  after: readonly LabelledDerivedValue[],
   t: Translate,
 ): string[] {
-  const valueIn = (list: readonly Consequence[], label: string) =>
+  const valueIn = (list: readonly LabelledDerivedValue[], label: string) =>
     list.find((each) => each.label === label)?.value ?? t('layout.none')
   return [...new Set([...before, ...after].map(({label}) => label))].flatMap((label) => {
     const values = {label, before: valueIn(before, label), after: valueIn(after, label)}
@@ -110,7 +110,7 @@ export function requireConfirmed({state}: Ctx, questions: string[]): void {
 /**
  * Builds the notice above a form that is shown again with confirmation questions. Returns null for any other refusal.
  */
-export function questionsNotice({detail}: FormState, t: Translate) {
+export function buildConfirmationQuestionsNotice({detail}: FormState, t: Translate) {
   if (!Array.isArray(detail.questions)) return null
   return {
     text: t(detail.hadFiles ? 'form.askBack.againWithFiles' : 'form.askBack.again'),

@@ -1,5 +1,5 @@
 // Builds the common parts of a form declaration for a correction or withdrawal. The caller adds `path` and `load`.
-import type {DeclaredCorrection, Deps, Reader, Tx} from '#core'
+import type {Deps, Reader, RunnableCorrection, Tx} from '#core'
 import {notFound} from '#lib'
 import type {Ctx} from '../http/context.ts'
 import * as field from './field.ts'
@@ -17,7 +17,7 @@ const getTargetRow = <Row extends Identified>(record: Loaded<Row>): Row => ('ent
 
 function declaredForm<Row extends Identified, Input, Result>(
   deps: Deps,
-  declared: DeclaredCorrection<Row, Input, Result>,
+  declared: RunnableCorrection<Row, Input, Result>,
 ) {
   return {
     requireOpen: (record: Loaded<Row>) => declared.guard?.(deps.db, getTargetRow(record)),
@@ -36,7 +36,7 @@ function declaredForm<Row extends Identified, Input, Result>(
  */
 export const correctionForm = <Row extends Identified, Input, Result>(
   deps: Deps,
-  correction: DeclaredCorrection<Row, Input, Result>,
+  correction: RunnableCorrection<Row, Input, Result>,
 ) => ({
   ...declaredForm(deps, correction),
   values: (record: Loaded<Row>): object => getTargetRow(record),
@@ -46,7 +46,7 @@ export const correctionForm = <Row extends Identified, Input, Result>(
 /** Builds the form options for a withdrawal. The form asks only for a reason, unless the caller overrides `fields`. */
 export const withdrawalForm = <Row extends Identified, Input, Result>(
   deps: Deps,
-  withdrawal: DeclaredCorrection<Row, Input, Result>,
+  withdrawal: RunnableCorrection<Row, Input, Result>,
 ) => ({
   ...declaredForm(deps, withdrawal),
   fields: {reason: correctionReason},
@@ -58,7 +58,7 @@ export const withdrawalForm = <Row extends Identified, Input, Result>(
  */
 export const withdrawalButton = <Row, Result>(
   deps: Deps,
-  withdrawal: DeclaredCorrection<Row, object, Result>,
+  withdrawal: RunnableCorrection<Row, object, Result>,
   param = 'id',
 ) => ({
   run: (tx: Tx, _record: unknown, input: object, sent: Submission) =>
@@ -69,7 +69,7 @@ export const withdrawalButton = <Row, Result>(
  * Builds a form's `load` for a parent record and its child entry, which the path parameter `param` identifies. Assign
  * the result to a constant first: inside the form declaration, its type is inferred too late.
  */
-export const loadEntry =
+export const createChildEntryLoader =
   <Parent extends Identified, Entry extends Identified>(
     {db}: Deps,
     loadParent: (ctx: Ctx) => Promise<Parent>,

@@ -3,7 +3,7 @@ import type {Reader, Translate, Tx} from '#core'
 import type {Message, Problem} from '#lib'
 import type {Ctx} from '../http/context.ts'
 import type {Crumb, Page} from '../rendering/page.ts'
-import type {Consequence} from './confirmation-questions.ts'
+import type {LabelledDerivedValue} from './confirmation-questions.ts'
 import type {FieldOverrides, Fields, Input, WidgetChanges} from './field-set.ts'
 import type {FormModel} from './form.ts'
 import type {FormPageOptions, formPage} from './form-page.ts'
@@ -127,7 +127,7 @@ type Steps<Loaded, F extends Fields, Result, R> = {
    * Lists values derived from the record, such as deadlines. It is called before and after `run`, and the user must
    * confirm any differences before the change is committed.
    */
-  follows?(db: Reader, record: R, t: Translate): Promise<readonly Consequence[]>
+  follows?(db: Reader, record: R, t: Translate): Promise<readonly LabelledDerivedValue[]>
   /** Returns the path to redirect to after saving. The default is the group's `back`. */
   redirect?(result: NoInfer<Result>, record: R, ctx: Ctx): string
   /** The success message or its key, or null for none. The default is the group's message. */

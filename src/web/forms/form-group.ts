@@ -6,16 +6,16 @@ import type {Ctx} from '../http/context.ts'
 import type {Routes} from '../http/router.ts'
 import {redirectAfterChange, show, translatorFor, wantsJson} from '../rendering/page.ts'
 import {listBackdatedFields, withPastDateHooks} from './act-days.ts'
-import {createFormBaseline, readBaseline} from './baseline.ts'
+import {createFormBaseline, readOriginalFormValueHashes} from './baseline.ts'
 import {
   acceptsConfirmationQuestions,
   buildConfirmationHashField,
+  buildConfirmationQuestionsNotice,
   describeConsequenceChanges,
   hasDistantDateCheck,
   hasTablePreservingTextarea,
   listDistantDateQuestions,
   listTableRowQuestions,
-  questionsNotice,
   requireConfirmed,
 } from './confirmation-questions.ts'
 import {
@@ -32,7 +32,7 @@ import {
 import {formModel} from './form.ts'
 import type {FormDeclaration, FormGroupOptions} from './form-declaration.ts'
 import {type FormPageOptions, formPage} from './form-page.ts'
-import {callerWithSubmission, type FormResult, type FormState, formRoute, initialFormState} from './form-route.ts'
+import {type FormResult, type FormState, formRoute, getCallerWithSubmissionId, initialFormState} from './form-route.ts'
 import {type CurrentForm, getInitialFormValues, listFormFieldNames, mergeConcurrentFormEdits} from './merge.ts'
 
 const versionSchema = z.coerce.number().int()
@@ -121,7 +121,7 @@ export const formGroup =
     function baselineToShow(ctx: Ctx, version: number | undefined, current: CurrentForm & {version: unknown}) {
       if (version === undefined || !form.values) return null
       if (version === current.version) return baselineFor(ctx, version, current)
-      return readBaseline(deps.keys, ctx) && String(ctx.state.body.baseline)
+      return readOriginalFormValueHashes(deps.keys, ctx) && String(ctx.state.body.baseline)
     }
 
     /**
@@ -130,7 +130,7 @@ export const formGroup =
     function withOthersChanges(ctx: Ctx, state: FormState, version: number | undefined, current: CurrentForm) {
       const {values} = state
       const isOutdated = values !== null && version !== undefined && Number(values.version) !== version
-      const baseline = isOutdated ? readBaseline(deps.keys, ctx) : null
+      const baseline = isOutdated ? readOriginalFormValueHashes(deps.keys, ctx) : null
       const merge = baseline && values && mergeConcurrentFormEdits(baseline, current, values)
       return merge ? {...state, values: merge.values, merge} : state
     }
@@ -144,7 +144,7 @@ export const formGroup =
       const {body} = ctx.state
       // Never merge a removal, because the user decided on the record as they saw it.
       const isRemoval = Boolean(body[String(form.uncheckedIf ?? 'remove')])
-      const baseline = form.merges && !isRemoval ? readBaseline(deps.keys, ctx) : null
+      const baseline = form.merges && !isRemoval ? readOriginalFormValueHashes(deps.keys, ctx) : null
       if (!baseline) return
       try {
         if (Number(body.version) === (await form.version?.(record))) return
@@ -189,7 +189,7 @@ export const formGroup =
         const whole = formPage(place, visible, state, t, values)
         return {...whole, form: {...whole.form, ...askBack, baseline}}
       }
-      const questions = questionsNotice(state, t)
+      const questions = buildConfirmationQuestionsNotice(state, t)
       const bare = () => ({
         ...formModel({fields: visible, submission: newId(), ...versioned}, shownValues, state.problems, t),
         ...askBack,
@@ -268,7 +268,7 @@ export const formGroup =
       const location =
         'handle' in form
           ? locate()
-          : await transact(deps, callerWithSubmission(ctx), async (tx) => {
+          : await transact(deps, getCallerWithSubmissionId(ctx), async (tx) => {
               const before = await follows(tx.db)
               result = await withPastDateHooks(tx, deps, newlyPast, (tx) => form.run(tx, record, input(), submission))
               // The change has been applied but not committed, so derived values such as deadlines can be compared

@@ -1,9 +1,9 @@
 // A page with a single form (view `form`), and a button that asks for confirmation (partial `confirm`).
 
 import type {Translate} from '#core'
-import {newId, type Remedy} from '#lib'
+import {newId, type RefusalFixLink} from '#lib'
 import type {Crumb} from '../rendering/page.ts'
-import {questionsNotice} from './confirmation-questions.ts'
+import {buildConfirmationQuestionsNotice} from './confirmation-questions.ts'
 import {type FieldDefinition, type FormValues, formModel} from './form.ts'
 import type {FormState} from './form-route.ts'
 
@@ -37,7 +37,7 @@ export function formPage(
 ) {
   const {title, above, lead, verb, action, back, version, hidden = [], grave} = place
   const others = listConcurrentChanges(place, fields, formState, values ?? {}, t)
-  const remedy = formState.detail.remedy as Remedy | undefined
+  const remedy = formState.detail.remedy as RefusalFixLink | undefined
   const definition = {submission: newId(), fields, ...(version === undefined ? {} : {version})}
   return {
     title,
@@ -54,7 +54,7 @@ export function formPage(
       title: t(formState.refused.key, formState.refused.values),
       text: others.length > 0 ? t(headingOfChanges(formState)) : null,
       items: remedy ? [{text: t(remedy.label), href: remedy.href}] : others,
-      ...questionsNotice(formState, t),
+      ...buildConfirmationQuestionsNotice(formState, t),
     },
     form: formModel(definition, formState.values ?? values ?? {}, formState.problems, t),
   }

@@ -109,7 +109,7 @@ async function validateAttachmentTypes({state}: Ctx, found: readonly Problem[]):
 }
 
 /** The caller of this request, with the one-time id of the submitted form. */
-export function callerWithSubmission(ctx: Ctx): Caller {
+export function getCallerWithSubmissionId(ctx: Ctx): Caller {
   const submission = ctx.state.body.submission
   return typeof submission === 'string' && idPattern.test(submission)
     ? {...ctx.state.caller, submission}

@@ -1,8 +1,12 @@
 // The view model of a form: each field with its label, what the person typed, and what is wrong with it.
 import type {Translate} from '#core'
 import type {Problem} from '#lib'
-import {maxFilesPerForm, uploadMegabytes} from '../http/body-limits.ts'
-import {assignVisibilityConditionNumbers, type NumberedConditions, type VisibilityCondition} from './conditions.ts'
+import {maxFilesPerForm, maxUploadFileMegabytes} from '../http/body-limits.ts'
+import {
+  assignVisibilityConditionNumbers,
+  type NumberedVisibilityConditions,
+  type VisibilityCondition,
+} from './conditions.ts'
 
 type FieldKind =
   | 'text'
@@ -77,7 +81,8 @@ export const buildTranslatedOptions = (values: readonly string[], keyPrefix: str
   values.map((value) => ({value, label: t(`${keyPrefix}.${value}`)}))
 
 /** Builds options that use their values as labels, without translation. */
-export const plainOptions = (values: readonly string[]): Option[] => values.map((value) => ({value, label: value}))
+export const toUntranslatedOptions = (values: readonly string[]): Option[] =>
+  values.map((value) => ({value, label: value}))
 
 /**
  * The fields and hidden values of a form. `submission` is a new one-time ID. `version` is the version of the row shown,
@@ -115,7 +120,7 @@ function buildHelpText(field: FieldDefinition, t: Translate): string | null {
   return field.kind === 'date' ? t('form.dateHelp') : null
 }
 
-function shownOptions(field: FieldDefinition, chosen: readonly string[], conditions: NumberedConditions) {
+function shownOptions(field: FieldDefinition, chosen: readonly string[], conditions: NumberedVisibilityConditions) {
   const id = fieldElementId(field.name)
   return (field.options ?? []).map(({value, label, help, fixed}, index) => ({
     id: `${id}-${index}`,
@@ -137,7 +142,7 @@ const blankOptionLabel = ({kind, blank}: FieldDefinition, t: Translate) =>
  */
 function buildFileLimits({kind, limits}: FieldDefinition, t: Translate) {
   if (kind !== 'file') return null
-  const megabytes = limits?.mb ?? uploadMegabytes
+  const megabytes = limits?.mb ?? maxUploadFileMegabytes
   return {
     isAttachment: !limits,
     mostBytes: megabytes * 1024 * 1024,
@@ -152,7 +157,7 @@ function fieldModel(
   field: FieldDefinition,
   typed: FormValues[string],
   problem: Problem | undefined,
-  conditions: NumberedConditions,
+  conditions: NumberedVisibilityConditions,
   t: Translate,
 ) {
   const id = fieldElementId(field.name)

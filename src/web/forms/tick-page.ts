@@ -3,7 +3,7 @@
 import {z} from 'zod'
 import type {Translate} from '#core'
 import {conflict, type Problem} from '#lib'
-import {checkboxFlag, requiredTickedIds} from '#web/fields'
+import {checkboxFlag, requiredCheckboxIdsSchema} from '#web/fields'
 import type {Ctx} from '../http/context.ts'
 import {parseQueryParams} from '../http/query.ts'
 import type {Page} from '../rendering/page.ts'
@@ -11,10 +11,16 @@ import {custom, hidden} from './field.ts'
 import type {Input} from './field-set.ts'
 import type {ShownForm} from './form-declaration.ts'
 
-export const tickPageSize = 50
+export const checkboxListPageSize = 50
 
 /** A row without an id cannot be ticked. */
-export type TickRow = {id: string | null; name: string; href: string | null; under: string | null; cells: string[]}
+export type CheckboxListRow = {
+  id: string | null
+  name: string
+  href: string | null
+  under: string | null
+  cells: string[]
+}
 
 type Tab = {label: string; href: string; current: boolean}
 
@@ -34,18 +40,18 @@ type TickPageOptions = Page & {
 export const readPageOffset = (ctx: Ctx): number => Number(/^\d{1,7}$/.exec(parseQueryParams(ctx).from ?? '') ?? 0)
 
 /**
- * Builds the view model of a list with checkboxes. `rows` start at the offset `before`, and more than `tickPageSize`
+ * Builds the view model of a list with checkboxes. `rows` start at the offset `before`, and more than `checkboxListPageSize`
  * rows mean that there is a next page.
  */
-export function tickPage<P extends TickPageOptions>(
+export function buildCheckboxListPage<P extends TickPageOptions>(
   {act, heads, ...place}: P,
-  rows: readonly TickRow[],
+  rows: readonly CheckboxListRow[],
   before: number,
   {form, state}: ShownForm,
   t: Translate,
 ) {
   const from = (count: number) => `${place.address}${place.address.includes('?') ? '&' : '?'}from=${count}`
-  const next = rows.length > tickPageSize ? from(before + tickPageSize) : null
+  const next = rows.length > checkboxListPageSize ? from(before + checkboxListPageSize) : null
   const [head, ...columns] = heads.map((key) => t(key))
   const chosen = new Set([state.values?.ids ?? []].flat())
   // The 'select all' label is set here, because the row count is not yet known when the fields are built.
@@ -57,7 +63,7 @@ export function tickPage<P extends TickPageOptions>(
     head,
     columns,
     act: act && act.total > 0 ? {verb: act.verb, total: act.total, action: from(before)} : null,
-    items: rows.slice(0, tickPageSize).map((row) => ({
+    items: rows.slice(0, checkboxListPageSize).map((row) => ({
       ...row,
       checked: chosen.has(row.id ?? ''),
       cells: row.cells.map((text, at) => ({label: columns[at], text})),
@@ -77,13 +83,13 @@ export function tickPage<P extends TickPageOptions>(
 export type RowSelection = {ids: string[]} | {total: number}
 
 /** The selection fields that begin a bulk-action form. The view renders `ids` and `total` itself. */
-export const tickFields = {
+export const bulkSelectionFields = {
   all: custom({kind: 'checkbox', label: 'list.tickAll', values: {count: 0}}, checkboxFlag().catch(false)),
-  ids: hidden(requiredTickedIds().catch([])),
+  ids: hidden(requiredCheckboxIdsSchema().catch([])),
   total: hidden(z.coerce.number().catch(Number.NaN)),
 }
 
-type TickInput = Input<typeof tickFields>
+type TickInput = Input<typeof bulkSelectionFields>
 
 export const validateRowSelection = ({all, ids = []}: Partial<TickInput>): Problem[] =>
   all || ids.length > 0 ? [] : [{field: '', message: {key: 'list.tickSome'}}]

@@ -5,7 +5,7 @@ import type {RequestState} from './context.ts'
 export const maxTextBodyBytes = 1024 * 1024
 
 /** The size limit of one file. */
-export const uploadMegabytes = 64
+export const maxUploadFileMegabytes = 64
 
 /** The maximum number of files in one form. */
 export const maxFilesPerForm = 20

@@ -28,7 +28,7 @@ export type ListPageOptions = {
   tabsLabel?: string
   /**
    * If true, the tabs are fiscal years and are shown as a year selector. The page's model must then include `earlier`,
-   * the card that lists unfinished work from earlier years (see `loadEarlierWorkCard`).
+   * the card that lists unfinished work from earlier years (see `loadPriorYearBacklogCard`).
    */
   tabsAreYears?: boolean
   empty: {why: string; todo: string | null; action: {label: string; href: string} | null}

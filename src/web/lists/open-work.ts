@@ -20,7 +20,7 @@ export function buildOpenWorkCard(id: string, title: string, all: readonly OpenI
  * Loads the card of unfinished work from earlier years. Returns null unless `year` is the current fiscal year, so that
  * other years show only their own records.
  */
-export const loadEarlierWorkCard = async (
+export const loadPriorYearBacklogCard = async (
   year: number,
   {today, t}: {today: Day; t: Translate},
   read: () => Promise<OpenItem[]>,
@@ -30,7 +30,7 @@ export const loadEarlierWorkCard = async (
  * Builds links to the cards of unfinished work, for `partials/list/quick-filters`. The cards are below the list, so the
  * links make them visible without scrolling.
  */
-export const linksToOpenWork = (...cards: ReturnType<typeof buildOpenWorkCard>[]) =>
+export const buildUnfinishedWorkLinks = (...cards: ReturnType<typeof buildOpenWorkCard>[]) =>
   cards.flatMap((card) =>
     card ? {label: card.title, href: `#${card.id}`, value: card.rows.length + card.more.length} : [],
   )

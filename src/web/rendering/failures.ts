@@ -2,7 +2,7 @@
 // the request ID.
 import type {Middleware} from 'koa'
 import {type Deps, isDatabaseUnavailable, isDiskFullError, isMissingTableError, translator} from '#core'
-import {Refusal, type Remedy, refusalHttpStatus} from '#lib'
+import {Refusal, type RefusalFixLink, refusalHttpStatus} from '#lib'
 import type {Ctx, RequestState} from '../http/context.ts'
 import {redactPathForLog} from '../http/request.ts'
 import {currentPageUrl} from './layout.ts'
@@ -16,7 +16,7 @@ type Failure = {
   fields: Record<string, string>
   problems: string[]
   typed?: string | undefined
-  remedy?: Remedy | undefined
+  remedy?: RefusalFixLink | undefined
   /** Confirmation questions for a script that submitted the form, with the `confirmed` value that accepts them. */
   askBack?: {questions: unknown; confirmed: unknown}
 }
@@ -41,7 +41,7 @@ function describeFailure(ctx: Ctx, deps: Deps, error: unknown): Failure {
     for (const {field, text} of texts)
       fields[field] = field === '' && fields[''] ? `${fields['']} ${text}` : (fields[field] ?? text)
     const problems = [...new Set(texts.map(({text}) => text))]
-    const remedy = error.detail.remedy as Remedy | undefined
+    const remedy = error.detail.remedy as RefusalFixLink | undefined
     return {
       status: refusalHttpStatus[error.kind],
       kind: error.kind,

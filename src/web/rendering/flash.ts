@@ -21,13 +21,14 @@ export const setFlash = (ctx: Ctx, message?: Message): unknown =>
 export const hasFlash = (ctx: Pick<Ctx, 'get'>): boolean => Boolean(readCookie(ctx, flashCookie))
 
 /** Whether the browser was sent here after a change. */
-export const followsChange = (ctx: Pick<Ctx, 'get'>): boolean => Boolean(readCookie(ctx, savedCookie)) || hasFlash(ctx)
+export const wasRedirectedAfterChange = (ctx: Pick<Ctx, 'get'>): boolean =>
+  Boolean(readCookie(ctx, savedCookie)) || hasFlash(ctx)
 
 /**
  * Whether this page follows an accepted form, so that the browser may discard the form's draft. Clears the marker
  * cookie.
  */
-export function consumeSavedMarker(ctx: Ctx): boolean {
+export function consumeFormSavedCookie(ctx: Ctx): boolean {
   const isMarked = Boolean(readCookie(ctx, savedCookie))
   if (isMarked) ctx.cookies.set(savedCookie, null)
   return ctx.method === 'POST' ? ctx.status < 400 : isMarked || hasFlash(ctx)

@@ -3,7 +3,7 @@
 import {canSome, type Deps, translator} from '#core'
 import {hasClockLeapt} from '#lib'
 import type {Ctx} from '../http/context.ts'
-import {consumeSavedMarker, takeFlash} from './flash.ts'
+import {consumeFormSavedCookie, takeFlash} from './flash.ts'
 import {buildNavigation, listNavEntries} from './navigation.ts'
 import {buildDemoTourBar} from './tour.ts'
 
@@ -38,7 +38,7 @@ export function layoutModel(ctx: Ctx, deps: Deps) {
       : null,
     path: ctx.path,
     help: `/help?page=${navPath.replace(/\b[0-9A-Z]{26}\b/g, ':id')}`,
-    saved: consumeSavedMarker(ctx),
+    saved: consumeFormSavedCookie(ctx),
     formPage: ctx.method === 'POST' && ctx.status >= 400 && ctx.status < 500 ? currentPageUrl(ctx) : null,
     flash: takeFlash(ctx),
     nextTask: nextTask

@@ -4,10 +4,10 @@ import type {Ctx} from '../http/context.ts'
 import {translatorFor} from './page.ts'
 
 /** The context for building a page: the user's permissions and language, and today's date. */
-export type PageReader = {ability: Ability; lang: Lang; today: Day; t: Translate}
+export type PageViewerContext = {ability: Ability; lang: Lang; today: Day; t: Translate}
 
-/** A `PageReader` with the actor, for pages that treat the user's own records differently. */
-export type PageReaderWithActor = PageReader & {actor: Actor}
+/** A `PageViewerContext` with the actor, for pages that treat the user's own records differently. */
+export type PageReaderWithActor = PageViewerContext & {actor: Actor}
 
 export const getPageReader = (ctx: Ctx, {clock}: Pick<Deps, 'clock'>): PageReaderWithActor => ({
   actor: ctx.state.caller.actor,

@@ -6,7 +6,7 @@ import {cacheTextOnDisk} from './cached-text.ts'
 const tabler = new URL(import.meta.resolve('@tabler/core/dist/css/tabler.min.css'))
 
 /** The names of Mukda's own CSS files, in cascade order. */
-export const ownStylesheets = [
+export const appStylesheetNames = [
   'colours',
   'ground',
   'controls',
@@ -149,6 +149,6 @@ export function buildStylesheet(pages: readonly string[], ownDir: URL, urlOf: (n
   const css = readFileSync(tabler, 'utf8')
   const make = () => removeUnusedCss(css.replace(comments, ''), collectWords(pages))
   const theirs = cacheTextOnDisk('tabler.css', import.meta.url, [css, ...pages], make)
-  const ours = ownStylesheets.map((name) => compact(readText(new URL(`${name}.css`, ownDir))))
+  const ours = appStylesheetNames.map((name) => compact(readText(new URL(`${name}.css`, ownDir))))
   return [...faces, theirs, ...ours].join('')
 }

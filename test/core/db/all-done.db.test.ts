@@ -2,11 +2,11 @@ import test from 'ava'
 import {awaitStatements, insertMany, transact} from '#core'
 import {newId} from '#lib'
 import {testDeps} from '../../support/app.ts'
-import {person} from '../../support/people.ts'
+import {createTestPerson} from '../../support/people.ts'
 
 test('when one statement passed to awaitStatements fails, all of them are rolled back', async (t) => {
   const deps = await testDeps(t, {modules: []})
-  const {caller} = await person(deps)
+  const {caller} = await createTestPerson(deps)
   const row = () => ({id: newId(), accountId: null, at: '', location: null})
   const taken = row()
   const rows = Array.from({length: 20}, row)

@@ -16,7 +16,7 @@ import {
 import {SqlCondition} from '#core/db/sql-condition.ts'
 import {newId} from '#lib'
 import {createCacheChecker} from '../../support/cached-answers.ts'
-import {freshDatabaseUrl, propertyRunCount} from '../../support/database.ts'
+import {freshDatabaseUrl, getPropertyTestRunCount} from '../../support/database.ts'
 
 type Db = Deps['db']
 
@@ -82,7 +82,7 @@ test('after any writes by two processes, cached results match the database, incl
       t.deepEqual([await inner(reader), await outer(reader)], [fresh, fresh])
     }
   })
-  await fc.assert(property, {seed: 2570, numRuns: propertyRunCount(50)})
+  await fc.assert(property, {seed: 2570, numRuns: getPropertyTestRunCount(50)})
 })
 
 test('a call made after a write does not reuse a read that started before the write', async (t) => {

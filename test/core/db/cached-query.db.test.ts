@@ -3,13 +3,13 @@ import {cachedQuery, type Reader} from '#core'
 import {SqlCondition} from '#core/db/sql-condition.ts'
 import {testDeps} from '../../support/app.ts'
 import {onBoth} from '../../support/database.ts'
-import {person} from '../../support/people.ts'
+import {createTestPerson} from '../../support/people.ts'
 
 onBoth(test)(
   'a cached query is compiled once for each list length and condition text, and is run with each call’s values',
   async (t) => {
     const deps = await testDeps(t)
-    for (const name of ['a', 'b', 'c']) await person(deps, {name})
+    for (const name of ['a', 'b', 'c']) await createTestPerson(deps, {name})
     let built = 0
     type Values = {among: string[]; rows: SqlCondition; not: string | undefined}
     const query = cachedQuery((db: Reader, {among, rows, not}: Values) => {
@@ -31,7 +31,7 @@ onBoth(test)(
 
 onBoth(test)('IN with an empty list matches no row, and NOT IN matches every row', async (t) => {
   const deps = await testDeps(t)
-  await person(deps, {name: 'a'})
+  await createTestPerson(deps, {name: 'a'})
   const accounts = deps.db.selectFrom('account').select('name')
   t.deepEqual(await accounts.where('id', 'in', []).execute(), [])
   t.deepEqual(await accounts.where('officialId', 'not in', []).execute(), [{name: 'a'}])

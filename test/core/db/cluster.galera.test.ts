@@ -12,14 +12,14 @@ import {
   type DatabaseHost,
   type DatabaseServers,
   type HostConnection,
-  rankHost,
+  rankHostByHealth,
   sendStatement,
 } from '../../../src/core/db/mysql/host.ts'
 import {runSoakTest} from '../../soak/soak.ts'
 import {depsWithDatabase} from '../../support/app.ts'
 import {consoleCaller} from '../../support/console.ts'
 import {onceOf} from '../../support/database.ts'
-import {person} from '../../support/people.ts'
+import {createTestPerson} from '../../support/people.ts'
 import {type Cluster, hasGalera, startGaleraCluster} from '../../support/servers/galera.ts'
 
 const test = (hasGalera ? onceOf(anyTest) : anyTest.serial.skip) as TestFn
@@ -80,7 +80,7 @@ test('what was saved on one node is read on another, even one that lags', async 
 test('locking a row without updating it blocks conflicting transactions on other cluster nodes too', async (t) => {
   const {url} = await theCluster()
   const programs = [programOn(t, url(0)), programOn(t, url(1))] as const
-  const {accountId} = await person(programs[0])
+  const {accountId} = await createTestPerson(programs[0])
   const haveLooked = programs.map(() => Promise.withResolvers<void>())
   const onlyOnce = (deps: Deps, at: number) =>
     save(deps, async (tx) => {
@@ -98,7 +98,7 @@ for (const table of ['account', 'savedList'] as const)
   test(`an update of ${table} is retried if another node has locked the row in the meantime`, async (t) => {
     const {url} = await theCluster()
     const [here, there] = [programOn(t, url(0)), programOn(t, url(1))]
-    const {accountId: id} = await person(here)
+    const {accountId: id} = await createTestPerson(here)
     const list = {id, accountId: id, name: 'a', query: 'a', recordedAt: here.clock.now()}
     if (table === 'savedList') await here.db.insertInto(table).values(list).execute()
     const row = ({db}: Pick<Deps, 'db'>) => db.selectFrom(table).selectAll().where('id', '=', id)
@@ -147,7 +147,7 @@ test('a row lock never writes to an append-only table, and throws if the query u
   t.not(triggers.length, 0)
   t.deepEqual(triggers.map(({Table}) => String(Table)).filter(findColumnForDummyUpdate), [])
   const deps = programOn(t, url(0))
-  await person(deps)
+  await createTestPerson(deps)
   const aliased = save(deps, ({db}) => lockRow(db, db.selectFrom('account as a').select('id')).execute())
   await t.throwsAsync(aliased, {message: /alias/})
   const keyless = save(deps, ({db}) => lockRow(db, db.selectFrom('account').select('id as accountId')).execute())
@@ -157,7 +157,7 @@ test('a row lock never writes to an append-only table, and throws if the query u
 test('a row with no updatable column is locked through a temporary placeholder row', async (t) => {
   const {url} = await theCluster()
   const [here, there] = [programOn(t, url(0)), programOn(t, url(1))]
-  const {accountId} = await person(here)
+  const {accountId} = await createTestPerson(here)
   await here.db.insertInto('noticeTold').values({accountId, digestOn: null, known: '[]'}).execute()
   const lock = ({db}: Tx) => lockRow(db, db.selectFrom('noticeTold').selectAll()).execute()
   let tries = 0
@@ -188,7 +188,7 @@ test('when a node fails, a read is retried on the next node, but a write outside
   const reader = await cutOff(t, /from `event`/, 'before')
   t.deepEqual([await notes(reader.deps, newId()), reader.wasCut()], [0, true])
   const writer = await cutOff(t, /insert into `account`/, 'after')
-  t.true(isDatabaseUnavailable(await t.throwsAsync(person(writer.deps))))
+  t.true(isDatabaseUnavailable(await t.throwsAsync(createTestPerson(writer.deps))))
 })
 
 test('a worker receives the job that it claimed even if the database’s reply to the claim is lost', async (t) => {
@@ -216,7 +216,7 @@ test('when choosing a cluster node, a node that was recently slow is preferred t
   const query = (_text: string, _values: unknown, answer: () => void) => setTimeout(answer, 10_000).unref()
   const line = {host: failed, connection: {query, destroy() {}}} as unknown as HostConnection
   await t.throwsAsync(sendStatement(line, 'select 1'), {code: 'ETIMEDOUT'})
-  t.true(rankHost(late) < rankHost(failed))
+  t.true(rankHostByHealth(late) < rankHostByHealth(failed))
 })
 
 test('data stays consistent in a short soak test that kills a node and a process and freezes a node', async (t) => {

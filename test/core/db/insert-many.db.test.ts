@@ -2,7 +2,7 @@ import test from 'ava'
 import {changeMany, insertMany, overwriteMany, transact} from '#core'
 import {newId} from '#lib'
 import {testDeps} from '../../support/app.ts'
-import {person} from '../../support/people.ts'
+import {createTestPerson} from '../../support/people.ts'
 
 const submissions = (count: number) =>
   Array.from({length: count}, (_, at) => ({
@@ -14,7 +14,7 @@ const submissions = (count: number) =>
 
 test('insertMany stores all rows in order, including a partial batch, and accepts an empty list', async (t) => {
   const deps = await testDeps(t, {modules: []})
-  const {caller} = await person(deps)
+  const {caller} = await createTestPerson(deps)
   const rows = submissions(777)
   await transact(deps, caller, (tx) => insertMany(tx.db, 'submission', rows))
   t.deepEqual(await deps.db.selectFrom('submission').selectAll().orderBy('id').execute(), rows)
@@ -23,7 +23,7 @@ test('insertMany stores all rows in order, including a partial batch, and accept
 
 test('overwriteMany replaces only the rows with matching IDs', async (t) => {
   const deps = await testDeps(t, {modules: []})
-  const {caller} = await person(deps)
+  const {caller} = await createTestPerson(deps)
   const rows = submissions(300)
   const written = rows.map((row, at) => (at % 3 ? row : {...row, location: `/changed/${at}`}))
   await transact(deps, caller, async ({db}) => {
@@ -39,7 +39,7 @@ test('overwriteMany replaces only the rows with matching IDs', async (t) => {
 
 test('changeMany writes only the columns that changed in at least one row', async (t) => {
   const deps = await testDeps(t, {modules: []})
-  const {caller} = await person(deps)
+  const {caller} = await createTestPerson(deps)
   const rows = submissions(300)
   const changes = rows.map((row, at) => ({row, next: at === 7 ? {...row, location: '/changed'} : row}))
   await transact(deps, caller, async ({db}) => {
@@ -58,7 +58,7 @@ test('changeMany writes only the columns that changed in at least one row', asyn
 
 test('a bulk insert without an audit trail event is not committed', async (t) => {
   const deps = await testDeps(t, {modules: []})
-  const {caller} = await person(deps)
+  const {caller} = await createTestPerson(deps)
   const now = deps.clock.now()
   const account = {accountName: 'x', name: 'x', passwordHash: null, officialId: null, lang: 'th'}
   const rest = {accessVersion: 1, createdAt: now, closedAt: null, version: 1}
@@ -70,7 +70,7 @@ test('a bulk insert without an audit trail event is not committed', async (t) =>
 
 test('many events are appended with their payloads', async (t) => {
   const deps = await testDeps(t, {modules: []})
-  const {caller} = await person(deps)
+  const {caller} = await createTestPerson(deps)
   const happenings = Array.from({length: 600}, (_, at) => ({
     type: 'test.thing.made',
     subject: 'Thing',

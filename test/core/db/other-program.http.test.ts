@@ -5,7 +5,7 @@ import {sql} from 'kysely'
 import type {Deps} from '#core'
 import {serve, testDeps} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
-import {person} from '../../support/people.ts'
+import {createTestPerson} from '../../support/people.ts'
 import {insertOfficialFromForm} from '../../support/personnel/official-form.ts'
 import {treasuryOfficeName} from '../../support/personnel/personnel-file.ts'
 import {insertExampleUnits} from '../../support/personnel/province.ts'
@@ -27,7 +27,7 @@ onceOf(test)(
     disablePermissionReplay(deps)
     const {id, units} = await insertExampleUnits(deps)
     const nobody = await serve(t, deps)
-    const {cookie} = await person(deps, {roles: ['hr-head'], unitId: units[0]?.provinceId ?? null})
+    const {cookie} = await createTestPerson(deps, {roles: ['hr-head'], unitId: units[0]?.provinceId ?? null})
     const hr = nobody.as(cookie)
     const official = await insertOfficialFromForm(deps, 1, id(treasuryOfficeName))
     const file = `/personnel/officials/${official.id}`
@@ -60,7 +60,7 @@ onceOf(test)('a write queued behind a long transaction of the same process times
   const deps = await testDeps(t)
   disablePermissionReplay(deps)
   const {units} = await insertExampleUnits(deps)
-  const {cookie} = await person(deps, {roles: ['hr-head'], unitId: units[0]?.provinceId ?? null})
+  const {cookie} = await createTestPerson(deps, {roles: ['hr-head'], unitId: units[0]?.provinceId ?? null})
   const hr = (await serve(t, deps)).as(cookie)
   const change = {kind: 'salary', subject: 'เลื่อนเงินเดือน', effectiveOn: '1/2/2570'}
   const large = deps.db.transaction().execute(() => pause(11_000))

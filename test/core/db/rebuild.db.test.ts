@@ -11,12 +11,12 @@ import {
   readSchemaLines,
   rebuildDatabase,
 } from '#core'
-import {markRestoring, unmarkRestoring, withMigrationLease} from '#core/db/migration-lease.ts'
+import {clearRestoreInProgressFlag, setRestoreInProgressFlag, withMigrationLease} from '#core/db/migration-lease.ts'
 import {runMigrations} from '#core/db/migrator.ts'
 import {scheduleJob, startJobs} from '#services/jobs'
 import {serve, testDeps} from '../../support/app.ts'
 import {emptyDatabaseUrl, onServer} from '../../support/database.ts'
-import {person} from '../../support/people.ts'
+import {createTestPerson} from '../../support/people.ts'
 
 async function empty(t: ExecutionContext) {
   const db = openDatabase(await emptyDatabaseUrl())
@@ -55,7 +55,7 @@ test('an interrupted restore blocks migration, and only one of two concurrent re
 
 test('if the database stops being empty just as a restore begins, the restore aborts without deleting data or leaving its in-progress marker', async (t) => {
   const deps = await testDeps(t)
-  await person(deps)
+  await createTestPerson(deps)
   for (const answers of [[false], [true, false], [true, true, false]]) {
     await t.throwsAsync(
       rebuildDatabase(deps.db, null, async () => answers.shift() ?? true),
@@ -71,9 +71,9 @@ test('during a restore the server returns 503 and runs no jobs, and it resumes a
   const {db} = deps
   const nobody = await serve(t, deps, {watchesRestore: true})
   t.is((await nobody.get('/setup')).status, 200)
-  await markRestoring(db)
-  t.teardown(async () => void (await unmarkRestoring(db)))
-  const client = nobody.as((await person(deps)).cookie)
+  await setRestoreInProgressFlag(db)
+  t.teardown(async () => void (await clearRestoreInProgressFlag(db)))
+  const client = nobody.as((await createTestPerson(deps)).cookie)
   await scheduleJob(db, {kind: 'jobs.forget', slot: 'test'})
   const jobs = startJobs(deps, {pollMs: 5})
   t.teardown(jobs.stop)
@@ -86,7 +86,7 @@ test('during a restore the server returns 503 and runs no jobs, and it resumes a
   await pause(100)
   t.is(await begun(), 0)
 
-  await unmarkRestoring(db)
+  await clearRestoreInProgressFlag(db)
   t.is((await client.get('/account')).status, 200)
   while ((await begun()) === 0) await pause(10)
 })

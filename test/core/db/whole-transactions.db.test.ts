@@ -2,7 +2,7 @@ import test, {type ExecutionContext} from 'ava'
 import fc from 'fast-check'
 import {sql} from 'kysely'
 import {isDatabaseServer, isDuplicateKeyError, openDatabase, type Writer} from '#core'
-import {freshDatabaseUrl, propertyRunCount} from '../../support/database.ts'
+import {freshDatabaseUrl, getPropertyTestRunCount} from '../../support/database.ts'
 
 const row = (id: string, location: string | null = null) => ({
   id: id.padEnd(26, '-'),
@@ -81,5 +81,5 @@ test('a transaction that the database aborts at any statement stores nothing, ev
     if (!isDatabaseServer(db)) await sql`pragma max_page_count = 1073741823`.execute(db)
     t.is(await count(), before)
   })
-  await fc.assert(holds, {numRuns: propertyRunCount(30), seed: 25})
+  await fc.assert(holds, {numRuns: getPropertyTestRunCount(30), seed: 25})
 })

@@ -3,16 +3,16 @@
 import {
   type Abilities,
   type Ability,
+  type ActorAccessListLoader,
   buildFieldPermissionCheck,
   can,
   canSome,
-  type LoadActorLinks,
   type Tx,
   visible,
 } from '#core'
 import {gifts} from '#modules/integrity/gift/gift.store.ts'
 
-export function misspeltRules({allow, forbid, tied}: Abilities): void {
+export function declareMisspeltPermissionRules({allow, forbid, tied}: Abilities): void {
   allow(['read', 'correct'], 'Official')
   // @ts-expect-error a misspelt action
   forbid('corect', 'Official')
@@ -44,4 +44,4 @@ export function misspeltPermissionChecks(ability: Ability, tx: Tx): void {
 }
 
 // @ts-expect-error a misspelt tie
-export const misspeltRelationKeys: LoadActorLinks = async () => ({'committee.bared-items': []})
+export const misspeltRelationKeys: ActorAccessListLoader = async () => ({'committee.bared-items': []})

@@ -7,8 +7,8 @@ import {
   buildAbility,
   type ConditionSource,
   can,
-  canOnMatchingRows,
-  listPermissionBranches,
+  canAccessAllMatchingRows,
+  listPermissionRowFilters,
   visible,
 } from '#core'
 import {freshDatabase} from '../../support/database.ts'
@@ -106,11 +106,11 @@ quick(test)(
   (t) => {
     const units = {inverted: false, condition: {unitId: {$in: ['a', 'b']}}}
     const own = {inverted: false, condition: {id: 'x'}}
-    t.deepEqual(listPermissionBranches(abilityOf([units, own]), 'read', 'Thing'), [
+    t.deepEqual(listPermissionRowFilters(abilityOf([units, own]), 'read', 'Thing'), [
       {field: 'id', values: ['x']},
       {field: 'unitId', values: ['a', 'b']},
     ])
-    t.is(listPermissionBranches(abilityOf([units, {...own, inverted: true}]), 'read', 'Thing'), null)
+    t.is(listPermissionRowFilters(abilityOf([units, {...own, inverted: true}]), 'read', 'Thing'), null)
   },
 )
 
@@ -120,7 +120,7 @@ quick(test)(
     const units = {inverted: false, condition: {unitId: {$in: ['a', 'b']}}}
     const own = {inverted: false, condition: {id: 'x'}}
     const reached = (rules: Parameters<typeof abilityOf>[0], known: Record<string, string>) =>
-      canOnMatchingRows(abilityOf(rules), 'read', 'Thing', known)
+      canAccessAllMatchingRows(abilityOf(rules), 'read', 'Thing', known)
     t.true(reached([units, own], {unitId: 'b', id: 'y'}))
     t.true(reached([units, own], {unitId: 'c', id: 'x'}))
     t.false(reached([units, own], {unitId: 'c', id: 'y'}))

@@ -3,14 +3,14 @@ import type {ExecutionContext} from 'ava'
 import type {Deps} from '#core'
 import {demoPeople} from '#example/people.ts'
 import {type Client, serve, testDay} from '../../support/app.ts'
-import {exampleProvince, seeded} from '../../support/example.ts'
+import {createSeededTestDeps, exampleProvince} from '../../support/example.ts'
 import {signedInClient} from '../../support/people.ts'
 import {disablePermissionReplay} from '../../support/replay.ts'
 import type {SampleCandidate} from '../candidates.ts'
 import {postFormOrThrow, type SampleOffice, submitPrefilledForm} from './office.ts'
 
 export async function openExampleOffice(t: ExecutionContext): Promise<SampleOffice> {
-  const deps = await seeded(t, exampleProvince)
+  const deps = await createSeededTestDeps(t, exampleProvince)
   disablePermissionReplay(deps)
   const nobody = await serve(t, deps)
   const clients = new Map<string, Client>()

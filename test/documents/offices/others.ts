@@ -4,7 +4,7 @@ import {runJobs} from '#services/jobs'
 import {setUpComplianceOffice} from '../../modules/compliance/law-office.ts'
 import {setUpFindingResponses} from '../../support/answers.ts'
 import {testDay} from '../../support/app.ts'
-import {acknowledgeDecisionInput, postAccepted} from '../../support/audit/audit-plans.ts'
+import {acknowledgeDecisionInput, postAndAssertAccepted} from '../../support/audit/audit-plans.ts'
 import {submitLinkedForm} from '../../support/audit/engagement-walk.ts'
 import {setUpUnscheduledEngagement} from '../../support/audit/schedule.ts'
 import {setUpSalaryAmendmentOffice} from '../../support/late-papers.ts'
@@ -29,8 +29,8 @@ async function findingAmendmentRequest(t: ExecutionContext): Promise<SampleOffic
   const office = await buildSingleUserSampleOffice(deps, chief.client)
   const id = await audit.issued()
   await audit.answers(id)
-  await postAccepted(t, governor, `${await audit.sendsUp()}/signature`, acknowledgeDecisionInput)
-  await postAccepted(t, chief, `${await audit.amends(id, {dueOn: '30/4/2570'})}/proposal`, {
+  await postAndAssertAccepted(t, governor, `${await audit.sendsUp()}/signature`, acknowledgeDecisionInput)
+  await postAndAssertAccepted(t, chief, `${await audit.amends(id, {dueOn: '30/4/2570'})}/proposal`, {
     route: 'governor',
     note: '',
   })

@@ -1,15 +1,19 @@
 import {runComplianceCheck} from '#modules/compliance'
-import {auditOffice} from '../../support/audit/audit-office.ts'
-import {paperApprovalInput, scan} from '../../support/audit/audit-paper.ts'
+import {setUpAuditOffice} from '../../support/audit/audit-office.ts'
+import {paperApprovalInput, sampleScanUpload} from '../../support/audit/audit-paper.ts'
 import {
   approveInput,
   idFromPath,
   planItemInput,
-  postAccepted,
+  postAndAssertAccepted,
   readPageJson,
   setUpAuditPlanning,
 } from '../../support/audit/audit-plans.ts'
-import {buildChiefAuditorContext, setUpEngagementStartedOnPaper, treasury} from '../../support/audit/duties.ts'
+import {
+  buildChiefAuditorContext,
+  setUpEngagementStartedOnPaper,
+  treasuryOfficeName,
+} from '../../support/audit/duties.ts'
 import {auditMeetingInput} from '../../support/audit/programmes.ts'
 import type {RuleTestRows} from '../row.ts'
 
@@ -19,7 +23,7 @@ export const rows: RuleTestRows = {
       rule: 'comptroller-general/annual-plan-approved-in-september',
       secondDueOn: '2028-09-30',
       async arrange(t) {
-        const office = await auditOffice(t)
+        const office = await setUpAuditOffice(t)
         const head = buildChiefAuditorContext(t, office)
         const auditors = [office.auditor.caller.actor.officialId ?? '']
         return {
@@ -27,8 +31,13 @@ export const rows: RuleTestRows = {
           dueOn: '2027-09-30',
           async perform(doneOn, form) {
             const {location: plan} = await form.send()
-            await postAccepted(t, office.chief, `${plan}/items`, planItemInput({agency: office.id(treasury), auditors}))
-            await head.form(`${plan}/from-paper`).send({...paperApprovalInput, doneOn}, [scan])
+            await postAndAssertAccepted(
+              t,
+              office.chief,
+              `${plan}/items`,
+              planItemInput({agency: office.id(treasuryOfficeName), auditors}),
+            )
+            await head.form(`${plan}/from-paper`).send({...paperApprovalInput, doneOn}, [sampleScanUpload])
           },
         }
       },
@@ -37,7 +46,7 @@ export const rows: RuleTestRows = {
       rule: 'comptroller-general/annual-report-made',
       secondDueOn: '2028-12-29',
       async arrange(t) {
-        const head = buildChiefAuditorContext(t, await auditOffice(t))
+        const head = buildChiefAuditorContext(t, await setUpAuditOffice(t))
         await runComplianceCheck(head.deps)
         return {
           ...head,
@@ -46,7 +55,7 @@ export const rows: RuleTestRows = {
             const draft = await form.send()
             const noted = await head
               .form('/audit/annual-reports/from-paper')
-              .send({...paperApprovalInput, year: '2570', doneOn}, [scan])
+              .send({...paperApprovalInput, year: '2570', doneOn}, [sampleScanUpload])
             t.is(noted.location, draft.location)
           },
         }
@@ -57,14 +66,14 @@ export const rows: RuleTestRows = {
       async arrange(t) {
         const office = await setUpAuditPlanning(t)
         const {chief, governor, plan} = office
-        await postAccepted(t, chief, '/audit/risk/reopening/2571')
-        await postAccepted(t, chief, `${plan}/items`, planItemInput(office))
+        await postAndAssertAccepted(t, chief, '/audit/risk/reopening/2571')
+        await postAndAssertAccepted(t, chief, `${plan}/items`, planItemInput(office))
         return {
           ...buildChiefAuditorContext(t, office),
           dueOn: '2027-09-30',
           async perform(assessedOn, form) {
             await form.send({assessedOn})
-            await postAccepted(t, governor, `${await office.propose()}/signature`, approveInput)
+            await postAndAssertAccepted(t, governor, `${await office.propose()}/signature`, approveInput)
           },
         }
       },
@@ -75,7 +84,7 @@ export const rows: RuleTestRows = {
         const office = await setUpEngagementStartedOnPaper(t)
         const {chief, engagement} = office
         const head = buildChiefAuditorContext(t, office)
-        await postAccepted(
+        await postAndAssertAccepted(
           t,
           chief,
           `${engagement}/meetings`,
@@ -92,7 +101,7 @@ export const rows: RuleTestRows = {
       rule: 'internal-auditors/high-risk-units-planned-or-explained',
       async arrange(t) {
         const office = await setUpAuditPlanning(t)
-        await postAccepted(
+        await postAndAssertAccepted(
           t,
           office.chief,
           `${office.plan}/items`,
@@ -106,19 +115,19 @@ export const rows: RuleTestRows = {
       async arrange(t) {
         const office = await setUpAuditPlanning(t)
         const {chief, governor, agency} = office
-        const longTerm = await postAccepted(t, chief, '/audit/long-term-plans', {
+        const longTerm = await postAndAssertAccepted(t, chief, '/audit/long-term-plans', {
           fromYear: '2571',
           toYear: '2574',
           strategy: 'ตรวจทุกหน่วย',
         })
-        await postAccepted(t, chief, `${longTerm}/items`, {
+        await postAndAssertAccepted(t, chief, `${longTerm}/items`, {
           what: 'ถนน',
           agencyId: agency,
           kind: 'compliance',
           years: ['2571'],
         })
-        const request = await postAccepted(t, chief, `${longTerm}/proposal`, {route: 'governor'})
-        await postAccepted(t, governor, `${request}/signature`, approveInput)
+        const request = await postAndAssertAccepted(t, chief, `${longTerm}/proposal`, {route: 'governor'})
+        await postAndAssertAccepted(t, governor, `${request}/signature`, approveInput)
         return {
           ...buildChiefAuditorContext(t, office),
           resolve: (form) => form.send({longTermPlanId: idFromPath(longTerm)}),
@@ -131,11 +140,11 @@ export const rows: RuleTestRows = {
         const office = await setUpAuditPlanning(t)
         const head = buildChiefAuditorContext(t, office)
         const approve = async () =>
-          postAccepted(t, office.governor, `${await office.propose()}/signature`, approveInput)
+          postAndAssertAccepted(t, office.governor, `${await office.propose()}/signature`, approveInput)
         await head
           .form(`${office.plan}/foundation`)
           .send({earlierOn: '14/1/2570', earlierBy: 'other', earlierLetter: 'ท 1'})
-        await postAccepted(t, office.chief, `${office.plan}/items`, planItemInput(office))
+        await postAndAssertAccepted(t, office.chief, `${office.plan}/items`, planItemInput(office))
         await approve()
         return {...head, resolve: (form) => form.send({reason: 'เสนอผู้มีอำนาจ'}).then(approve)}
       },
@@ -146,10 +155,10 @@ export const rows: RuleTestRows = {
       rules: ['comptroller-general/annual-plan-approved-by-authority'],
       async prove(t) {
         const office = await setUpAuditPlanning(t)
-        await postAccepted(t, office.chief, `${office.plan}/items`, planItemInput(office))
+        await postAndAssertAccepted(t, office.chief, `${office.plan}/items`, planItemInput(office))
         const signature = `${await office.propose()}/signature`
         t.is((await office.chief.client.post(signature, approveInput)).status, 403)
-        await postAccepted(t, office.governor, signature, approveInput)
+        await postAndAssertAccepted(t, office.governor, signature, approveInput)
       },
     },
   ],

@@ -11,13 +11,13 @@ import {
   inquiryAppointmentSteps,
   inquiryCommitteeInput,
   meetingCaseStep,
-  minorGroundsSteps,
+  minorOffenceCaseSteps,
   objectionCaseStep,
   quashingCaseStep,
   reprimandCaseSteps,
   screeningCaseStep,
   seriousGroundsSteps,
-  seriousReportStep,
+  seriousOffenceInquiryReportStep,
   setUpCaseSignedOnPaper,
 } from '../../support/integrity/paper-case.ts'
 import {
@@ -60,7 +60,7 @@ const caseRow = (
 
 const inquiry = [...seriousGroundsSteps, ...inquiryAppointmentSteps]
 const heard = [...inquiry, ...buildHearingSteps()]
-const minorHeard = [...minorGroundsSteps, ...inquiryAppointmentSteps, ...buildHearingSteps(reprimandInput.section)]
+const minorHeard = [...minorOffenceCaseSteps, ...inquiryAppointmentSteps, ...buildHearingSteps(reprimandInput.section)]
 const minorReport: CaseStep = [
   'inquiry-reported',
   {...inquiryReportInput, guilt1: 'minor', section1: reprimandInput.section},
@@ -97,7 +97,7 @@ export const rows: RuleTestRows = {
     caseRow(
       'civil-service/inquiry-report-sent',
       '2026-12-17',
-      [...heard, seriousReportStep],
+      [...heard, seriousOffenceInquiryReportStep],
       expulsionCaseSteps.slice(0, 1),
     ),
     caseRow(
@@ -106,22 +106,22 @@ export const rows: RuleTestRows = {
       inquiry,
       [
         ...buildHearingSteps().with(0, ['meeting', {...meetingCaseStep[1], whyLate: 'ประธานติดราชการ'}]),
-        seriousReportStep,
+        seriousOffenceInquiryReportStep,
       ],
       'first meeting',
     ),
-    caseRow('civil-service/inquiry-time', '2027-03-02', heard, [seriousReportStep], 'report'),
+    caseRow('civil-service/inquiry-time', '2027-03-02', heard, [seriousOffenceInquiryReportStep], 'report'),
     caseRow(
       'civil-service/inquiry-time',
       '2027-05-01',
       [...heard, extension, extension],
-      [['delay-reported'], seriousReportStep],
+      [['delay-reported'], seriousOffenceInquiryReportStep],
       'report of delay',
     ),
     caseRow(
       'civil-service/minor-case-time',
       '2026-12-17',
-      [...minorGroundsSteps, confessionCaseStep],
+      [...minorOffenceCaseSteps, confessionCaseStep],
       [minorPenalty],
       'no committee',
     ),
@@ -242,8 +242,8 @@ export const rows: RuleTestRows = {
           meetingCaseStep,
           ['meeting', {...meetingCaseStep[1], purpose: 'opinion'}],
         ])
-        t.is((await submit(seriousReportStep)).status, 422)
-        await record([...buildHearingSteps().slice(2), seriousReportStep])
+        t.is((await submit(seriousOffenceInquiryReportStep)).status, 422)
+        await record([...buildHearingSteps().slice(2), seriousOffenceInquiryReportStep])
       },
     },
     {

@@ -1,11 +1,16 @@
 import {submitWithScan} from '../../support/audit/audit-paper.ts'
-import {approveInput, planItemInput, postAccepted, setUpAuditPlanning} from '../../support/audit/audit-plans.ts'
+import {
+  approveInput,
+  planItemInput,
+  postAndAssertAccepted,
+  setUpAuditPlanning,
+} from '../../support/audit/audit-plans.ts'
 import {
   addFormerTreasuryPosting,
   buildChiefAuditorContext,
   setUpEngagementStartedOnPaper,
 } from '../../support/audit/duties.ts'
-import {engagementLifecycleStages, engagementOffice} from '../../support/audit/engagement-walk.ts'
+import {engagementLifecycleStages, setUpEngagementWithUsers} from '../../support/audit/engagement-walk.ts'
 import {setUpOpenedEngagement} from '../../support/audit/engagements.ts'
 import {insertTestWorkingPaper, setUpAuditInFieldwork, writeFixture} from '../../support/audit/findings.ts'
 import {engagementReadyForReport} from '../../support/audit/reports.ts'
@@ -19,7 +24,7 @@ const referral = (name: string, kind: string, dueOn: string): DeadlineRuleTestCa
   rule: `comptroller-general/${name}`,
   async arrange(t) {
     const office = await setUpAuditInFieldwork(t)
-    await postAccepted(t, office.chief, `${office.address}/referrals/new`, {
+    await postAndAssertAccepted(t, office.chief, `${office.address}/referrals/new`, {
       kind,
       particulars: 'รายละเอียด',
       arisesOn: today,
@@ -84,7 +89,7 @@ export const rows: RuleTestRows = {
       rule: 'internal-auditors/impairments-disclosed',
       async arrange(t) {
         const office = await setUpAuditInFieldwork(t)
-        await postAccepted(t, office.chief, `${office.address}/team/impairments`, {
+        await postAndAssertAccepted(t, office.chief, `${office.address}/team/impairments`, {
           what: 'ญาติเป็นคู่สัญญา',
           declaredOn: today,
         })
@@ -119,18 +124,18 @@ export const rows: RuleTestRows = {
         const {deps, chief, governor, agency, plan} = office
         const special = {title: 'ตรวจพิเศษ', agencyId: agency, kind: 'special', personDays: '5'}
         t.is((await chief.client.post('/audit/engagements', special)).status, 422)
-        await postAccepted(t, chief, '/audit/engagements', {...special, specialReason: 'สั่งตรวจ'})
-        await postAccepted(t, chief, `${plan}/items`, planItemInput(office))
+        await postAndAssertAccepted(t, chief, '/audit/engagements', {...special, specialReason: 'สั่งตรวจ'})
+        await postAndAssertAccepted(t, chief, `${plan}/items`, planItemInput(office))
         const {lineageId} = await deps.db.selectFrom('planItem').select('lineageId').executeTakeFirstOrThrow()
         t.is((await chief.client.post(`/audit/engagements/planned/${lineageId}`, {})).status, 404)
-        await postAccepted(t, governor, `${await office.propose()}/signature`, approveInput)
-        await postAccepted(t, chief, `/audit/engagements/planned/${lineageId}`)
+        await postAndAssertAccepted(t, governor, `${await office.propose()}/signature`, approveInput)
+        await postAndAssertAccepted(t, chief, `/audit/engagements/planned/${lineageId}`)
       },
     },
     {
       rules: ['internal-auditors/work-programme-approved-first'],
       async prove(t) {
-        const office = await engagementOffice(t)
+        const office = await setUpEngagementWithUsers(t)
         const start = async (onDay: string) =>
           (await submitWithScan(office.chief.client, `${office.engagement}/start`, {onDay}, [])).status
         for (const {come} of engagementLifecycleStages.slice(1, 3)) {
@@ -144,7 +149,7 @@ export const rows: RuleTestRows = {
       rules: ['internal-auditors/final-communication-complete', 'internal-auditors/working-papers-reviewed-by-another'],
       async prove(t) {
         const {deps, chief, report, engagement, bring} = await engagementReadyForReport(t, {conclusion: null})
-        await postAccepted(t, chief, `${report}/edit`, {summary: 'พบข้อบกพร่อง', version: '0'})
+        await postAndAssertAccepted(t, chief, `${report}/edit`, {summary: 'พบข้อบกพร่อง', version: '0'})
         const submit = async () => (await chief.client.post(`${report}/proposal`, {route: 'governor'})).status
         t.is(await submit(), 409)
         await bring({conclusion: 'ควรปรับปรุง'})

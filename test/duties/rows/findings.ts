@@ -1,12 +1,12 @@
 import type {ExecutionContext} from 'ava'
-import {auditOffice} from '../../support/audit/audit-office.ts'
-import {paperApprovalInput, scan, submitWithScan} from '../../support/audit/audit-paper.ts'
-import {postAccepted} from '../../support/audit/audit-plans.ts'
+import {setUpAuditOffice} from '../../support/audit/audit-office.ts'
+import {paperApprovalInput, sampleScanUpload, submitWithScan} from '../../support/audit/audit-paper.ts'
+import {postAndAssertAccepted} from '../../support/audit/audit-plans.ts'
 import {
   buildChiefAuditorContext,
   evidenceUploads,
   importFindings,
-  treasury,
+  treasuryOfficeName,
   verificationInput,
 } from '../../support/audit/duties.ts'
 import {setUpAuditInFieldwork} from '../../support/audit/findings.ts'
@@ -17,15 +17,15 @@ import type {RuleTestRows} from '../row.ts'
 
 /** A demand of the Auditor General that was received on 5 January 2027. */
 async function demand(t: ExecutionContext) {
-  const office = await auditOffice(t)
-  const fields = externalFindingInput(office.id(treasury), {
+  const office = await setUpAuditOffice(t)
+  const fields = externalFindingInput(office.id(treasuryOfficeName), {
     source: 'auditor-general',
     receivedOn: '5/1/2570',
     replyDueOn: '',
   })
   return {
     ...buildChiefAuditorContext(t, office),
-    finding: await postAccepted(t, office.chief, '/audit/findings/others', fields),
+    finding: await postAndAssertAccepted(t, office.chief, '/audit/findings/others', fields),
   }
 }
 
@@ -58,7 +58,7 @@ export const rows: RuleTestRows = {
         dueOn: '2027-02-09',
         perform: (doneOn, form) =>
           form.send({...paperApprovalInput, doneOn, stance: 'agree', action: 'เรียกใบสำคัญ', actionDueOn: '31/3/2570'}, [
-            scan,
+            sampleScanUpload,
           ]),
       }),
     },
@@ -92,7 +92,7 @@ export const rows: RuleTestRows = {
     {
       rule: 'internal-auditors/finding-five-parts',
       async arrange(t) {
-        const office = await auditOffice(t)
+        const office = await setUpAuditOffice(t)
         await importFindings(t, office, ['15/12/2569'])
         const parts = {criteria: 'ระเบียบ', cause: 'ไม่ทราบระเบียบ', effect: 'ขาดหลักฐาน', owner: 'หัวหน้าฝ่าย'}
         return {
@@ -118,7 +118,7 @@ export const rows: RuleTestRows = {
         const office = await setUpAuditInFieldwork(t, {state: 'draft-report', fieldworkEndedOn: '2027-01-10'})
         const {owner, form} = buildChiefAuditorContext(t, office)
         const finding = await office.add({cause: ''})
-        await postAccepted(
+        await postAndAssertAccepted(
           t,
           office.chief,
           `${office.address}/meetings`,

@@ -4,13 +4,13 @@ import {applyOrder} from '#modules/personnel/order/effect/effect.actions.ts'
 import {addOrderLine} from '#modules/personnel/order/line/line.actions.ts'
 import {putRecordedOrderInForce} from '#modules/personnel/order/order.actions.ts'
 import {docketOffice} from '../../support/integrity/dockets.ts'
-import {signer} from '../../support/moving-in/case.ts'
+import {testSignerName} from '../../support/moving-in/case.ts'
 import {orderHeadingInput, orderLineInput} from '../../support/personnel/orders.ts'
-import {createLinkedForm} from '../linked-form.ts'
+import {createFormSubmitterForLink} from '../linked-form.ts'
 import type {RuleTestRows} from '../row.ts'
 
 const rule = 'prime-minister/gift-reported'
-const ruling = {ruling: 'returned', decidedByName: signer}
+const ruling = {ruling: 'returned', decidedByName: testSignerName}
 
 /** A gift that was received on 1 January 2027 and reported on paper on 4 January. */
 async function reportedGift(t: ExecutionContext) {
@@ -24,7 +24,7 @@ async function reportedGift(t: ExecutionContext) {
     receivedOn: '2027-01-01',
     doneOn: '2027-01-04',
   })
-  return {deps, owner, formOf: (name: string) => createLinkedForm(t, owner, `${location}/${name}`)}
+  return {deps, owner, formOf: (name: string) => createFormSubmitterForLink(t, owner, `${location}/${name}`)}
 }
 
 /** Sets up an order of 5 January 2027 that promotes a shareholder to an NACC-designated position from 10 January. */
@@ -44,7 +44,7 @@ async function promotion(t: ExecutionContext) {
     await putRecordedOrderInForce(tx, deps, id, {version: 1})
     await applyOrder(tx, id)
   })
-  await createLinkedForm(t, owner, `/integrity/interests/officials/${accused.officialId}/new`).send({
+  await createFormSubmitterForLink(t, owner, `/integrity/interests/officials/${accused.officialId}/new`).send({
     nature: 'shares',
     party: 'บริษัท โขงทอง จำกัด',
   })

@@ -4,7 +4,7 @@ import {setUpYearlyDutiesOffice} from '../../support/duties/duties.ts'
 import {setUpPmqaYear} from '../../support/duties/pmqa.ts'
 import {sendWithScan} from '../../support/performance/paper-rounds.ts'
 import {sampleFileBytes} from '../../support/services/files.ts'
-import {createLinkedForm} from '../linked-form.ts'
+import {createFormSubmitterForLink} from '../linked-form.ts'
 import type {BreachRuleTestCase, RuleTestRows} from '../row.ts'
 
 const url = 'https://www.example.org/about'
@@ -68,7 +68,7 @@ export const rows: RuleTestRows = {
             await form.send()
             // Mukda always dates its own publication today, so an earlier publication is recorded as an external link.
             if (publishedOn < deps.clock.today())
-              await createLinkedForm(t, owner, `${address}/disclosure/link`).send({url, publishedOn}, picture)
+              await createFormSubmitterForLink(t, owner, `${address}/disclosure/link`).send({url, publishedOn}, picture)
           },
         }
       },
@@ -79,7 +79,7 @@ export const rows: RuleTestRows = {
       async arrange(t) {
         const {deps, hr: owner, year} = await setUpYearlyDutiesOffice(t)
         const {id} = await year('ethics')
-        await createLinkedForm(t, owner, `/duties/ethics/years/${id}/responsible`).send({
+        await createFormSubmitterForLink(t, owner, `/duties/ethics/years/${id}/responsible`).send({
           responsible: 'กลุ่มงานบริหารทรัพยากรบุคคล',
         })
         return {deps, owner, dueOn: '2027-10-31', perform: (sentOn, form) => form.send({sentOn, letter: 'มห 0017/9'})}
@@ -103,7 +103,7 @@ export const rows: RuleTestRows = {
       async arrange(t) {
         const office = await approvedAssessment(t)
         const {address, evidenceId} = office.answered
-        await createLinkedForm(t, office.owner, `${address}/withdrawal/${evidenceId}`).send({reason})
+        await createFormSubmitterForLink(t, office.owner, `${address}/withdrawal/${evidenceId}`).send({reason})
         return {...office, resolve: (form) => form.send({reason})}
       },
     },

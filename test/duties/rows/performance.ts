@@ -1,16 +1,20 @@
 import type {ExecutionContext} from 'ava'
 import type {Client} from '../../support/app.ts'
-import {agreementIndicatorInputs, agreementOffice, postExpectingRedirect} from '../../support/performance/agreements.ts'
+import {
+  agreementIndicatorInputs,
+  postExpectingRedirect,
+  setUpAgreementOffice,
+} from '../../support/performance/agreements.ts'
 import {loadOfficialAppraisal, provinceName} from '../../support/performance/appraisals.ts'
 import {sendWithScan, setUpAppraisalRoundOnPaper} from '../../support/performance/paper-rounds.ts'
 import {submitWithOverrides} from '../../support/salary/salary.ts'
 import {signRequestOnScreen} from '../../support/services/paper-office.ts'
-import {createLinkedForm, type LinkedForm} from '../linked-form.ts'
+import {createFormSubmitterForLink, type LinkedForm} from '../linked-form.ts'
 import type {OutstandingDutyScenario, RuleTestRows} from '../row.ts'
 
 /** Sets up a provincial performance agreement that the governor has signed and the ministry has not. */
 async function halfSignedAgreement(t: ExecutionContext): Promise<OutstandingDutyScenario> {
-  const office = await agreementOffice(t, {today: '2026-10-20'})
+  const office = await setUpAgreementOffice(t, {today: '2026-10-20'})
   const owner = office.hr.client
   const path = await office.drafted({kind: 'ministry.province', unitId: office.id(provinceName)})
   await postExpectingRedirect(t, owner, `${path}/indicators`, {...agreementIndicatorInputs[0], weight: '100'})
@@ -28,7 +32,7 @@ async function halfSignedAgreement(t: ExecutionContext): Promise<OutstandingDuty
 
 /** Sets up a draft agreement whose only indicator has a weight of 40 instead of 100. */
 async function underweightDraft(t: ExecutionContext) {
-  const {deps, hr, drafted} = await agreementOffice(t)
+  const {deps, hr, drafted} = await setUpAgreementOffice(t)
   const path = await drafted()
   await postExpectingRedirect(t, hr.client, `${path}/indicators`, agreementIndicatorInputs[0])
   const {id} = await deps.db.selectFrom('indicator').select('id').executeTakeFirstOrThrow()
@@ -62,7 +66,7 @@ export const rows: RuleTestRows = {
       async prove(t) {
         const {owner, path, resolve} = await underweightDraft(t)
         t.is((await submitWithOverrides(owner, `${path}/proposal`)).status, 422)
-        await resolve(createLinkedForm(t, owner, `${path}/weights`))
+        await resolve(createFormSubmitterForLink(t, owner, `${path}/weights`))
         t.is((await submitWithOverrides(owner, `${path}/proposal`)).status, 303)
       },
     },
@@ -74,7 +78,7 @@ export const rows: RuleTestRows = {
           (await submitWithOverrides(hr, `${path}/edit`, {resultsWeight, behaviourWeight})).status
         t.deepEqual([await weigh('69', '31'), await weigh('80', '30'), await weigh('80', '20')], [422, 422, 303])
         await announce()
-        await importScore(t, hr, createLinkedForm(t, hr, `${path}/paper-scores`), '2027-04-20')
+        await importScore(t, hr, createFormSubmitterForLink(t, hr, `${path}/paper-scores`), '2027-04-20')
         t.like(await row(), {startsOn: '2026-10-01', endsOn: '2027-03-31'})
         t.like((await loadOfficialAppraisal(deps, official.id)).form, {
           grade: 'ดีเด่น',

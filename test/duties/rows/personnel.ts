@@ -1,7 +1,7 @@
 import {postOfficialCorrection} from '../../support/personnel/official-form.ts'
 import {fakeNationalId} from '../../support/personnel/personnel-file.ts'
 import {setUpOfficeWithPersonnelFile} from '../../support/personnel/probation.ts'
-import {createLinkedForm} from '../linked-form.ts'
+import {createFormSubmitterForLink} from '../linked-form.ts'
 import type {BreachRuleTestCase, DeadlineRuleTestCase, RuleTestRows} from '../row.ts'
 
 type Typed = Record<string, string>
@@ -43,7 +43,7 @@ const orderRow = (rule: string, heading: Typed, line: Typed, right: Typed): Brea
         // A changed order entry may refer to another position, so HR must state again whether the position belongs to
         // the provincial administration.
         const changed = await deps.db.selectFrom('personnelOrderLine').select('id').executeTakeFirstOrThrow()
-        await createLinkedForm(t, owner, `/personnel/orders/lines/${changed.id}/facts`).send({
+        await createFormSubmitterForLink(t, owner, `/personnel/orders/lines/${changed.id}/facts`).send({
           administration: 'provincial',
         })
       },

@@ -1,5 +1,5 @@
 import type {ExecutionContext} from 'ava'
-import {postAccepted, readPageJson} from '../../support/audit/audit-plans.ts'
+import {postAndAssertAccepted, readPageJson} from '../../support/audit/audit-plans.ts'
 import {
   approveCharter,
   concludeWithOverallResult,
@@ -13,8 +13,8 @@ import {
 } from '../../support/quality/assessments.ts'
 import {assessorAppointmentInput, assessorInput, assessorsUrl} from '../../support/quality/assessors.ts'
 import {externalAssessmentInput, externalAssessmentsUrl} from '../../support/quality/quality.ts'
-import {scan} from '../../support/services/pen-office.ts'
-import {createLinkedForm} from '../linked-form.ts'
+import {sampleScanUpload} from '../../support/services/pen-office.ts'
+import {createFormSubmitterForLink} from '../linked-form.ts'
 import type {BreachRuleTestCase, RuleTestRows} from '../row.ts'
 
 const dueOn = '2027-09-30'
@@ -23,15 +23,15 @@ const secondDueOn = '2028-09-30'
 /** Starts an external quality assessment whose scores are entered by the chief audit executive. */
 async function runningAssessment(t: ExecutionContext) {
   const office = await setUpAuditUnitForYearlyDuties(t)
-  const assessment = await postAccepted(
+  const assessment = await postAndAssertAccepted(
     t,
     office.chief,
     externalAssessmentsUrl,
     externalAssessmentInput({kind: 'comptroller-general'}),
   )
-  await postAccepted(t, office.chief, `${assessment}/start`)
+  await postAndAssertAccepted(t, office.chief, `${assessment}/start`)
   async function select(fields: Record<string, string | string[]> = {}) {
-    const page = await postAccepted(t, office.chief, assessorsUrl, assessorInput(fields))
+    const page = await postAndAssertAccepted(t, office.chief, assessorsUrl, assessorInput(fields))
     const {status} = await office.owner.post(
       `${assessment}/assessors`,
       assessorAppointmentInput(page.split('/').at(-1) ?? ''),
@@ -46,7 +46,11 @@ const otherDuty = (rule: string, kind: string): BreachRuleTestCase => ({
   staysAfterEnding: true,
   async arrange(t) {
     const office = await setUpAuditUnitForYearlyDuties(t)
-    await postAccepted(t, office.chief, `${office.auditorPage}/duties`, {kind, what: 'หน้าที่อื่น', fromDay: '2026-10-01'})
+    await postAndAssertAccepted(t, office.chief, `${office.auditorPage}/duties`, {
+      kind,
+      what: 'หน้าที่อื่น',
+      fromDay: '2026-10-01',
+    })
     return {...office, resolve: (form) => form.send({toDay: '2027-01-14'})}
   },
 })
@@ -72,7 +76,11 @@ export const rows: RuleTestRows = {
       secondDueOn,
       async arrange(t) {
         const {deps, owner, chief, auditorId, auditorPage} = await setUpAuditUnitForYearlyDuties(t)
-        await postAccepted(t, chief, `${auditorPage}/trainings`, {topic: 'พัสดุ', heldOn: '2027-01-15', hours: '30'})
+        await postAndAssertAccepted(t, chief, `${auditorPage}/trainings`, {
+          topic: 'พัสดุ',
+          heldOn: '2027-01-15',
+          hours: '30',
+        })
         return {
           deps,
           owner,
@@ -112,7 +120,7 @@ export const rows: RuleTestRows = {
           async perform(completedOn, form) {
             const assessment = (await form.send()).location ?? ''
             await submitAllPracticeScores(t, chief, assessment, '5')
-            await createLinkedForm(t, owner, `${assessment}/conclusion`).send({summary: 'ดี', completedOn})
+            await createFormSubmitterForLink(t, owner, `${assessment}/conclusion`).send({summary: 'ดี', completedOn})
           },
         }
       },
@@ -122,15 +130,16 @@ export const rows: RuleTestRows = {
       secondDueOn,
       async arrange(t) {
         const {deps, owner, chief, governor} = await setUpAuditUnitForYearlyDuties(t)
-        const assessment = await postAccepted(t, chief, '/audit/quality/assessments', {year: '2570'})
+        const assessment = await postAndAssertAccepted(t, chief, '/audit/quality/assessments', {year: '2570'})
         await submitAllPracticeScores(t, chief, assessment, '5')
         await submitAssessmentConclusion(t, chief, assessment)
-        await postAccepted(t, chief, `${assessment}/proposal`, {route: 'governor', note: ''})
+        await postAndAssertAccepted(t, chief, `${assessment}/proposal`, {route: 'governor', note: ''})
         return {
           deps,
           owner,
           dueOn,
-          perform: (signedOn, form) => form.send({signedOn, signer: governor.accountId, outcome: 'note'}, [scan]),
+          perform: (signedOn, form) =>
+            form.send({signedOn, signer: governor.accountId, outcome: 'note'}, [sampleScanUpload]),
         }
       },
     },
@@ -182,7 +191,7 @@ export const rows: RuleTestRows = {
       rule: 'internal-auditors/assessors-independent-and-qualified',
       async arrange(t) {
         const {deps, owner, select} = await runningAssessment(t)
-        await createLinkedForm(t, owner, `${(await select()).page}/edit`).send({workedUntil: '2026-12-31'})
+        await createFormSubmitterForLink(t, owner, `${(await select()).page}/edit`).send({workedUntil: '2026-12-31'})
         return {
           deps,
           owner,

@@ -2,7 +2,7 @@
 // trails. A seal counts as accepted if it can be parsed, and a trail if it passes verification.
 import {equal, match, ok} from 'node:assert/strict'
 import {hash} from 'node:crypto'
-import {calculateLeavesRoot, serialiseMerkleLeaf} from '#services/seals/leaves.ts'
+import {calculateEventsMerkleRoot, serialiseMerkleLeaf} from '#services/seals/leaves.ts'
 import {
   formatShortTrailSeal,
   noPreviousSealHash,
@@ -29,7 +29,7 @@ for (const length of [0, 3, 5]) {
   const ids = Array.from({length}, (_, at) => String(events + at).padStart(26, '0'))
   const leaves = ids.map((id) => ({id, digest: hash('sha256', id)}))
   const chained = {number: number + 1, events: events + length, previous: last ? sealHash(last) : noPreviousSealHash}
-  last = signSeal(keys, {...chained, sealedAt: since, since, root: calculateLeavesRoot(leaves)})
+  last = signSeal(keys, {...chained, sealedAt: since, since, root: calculateEventsMerkleRoot(leaves)})
   trail += [...leaves.map(serialiseMerkleLeaf), serialiseTrailSeal(last)].join('\n')
 }
 const held = last!

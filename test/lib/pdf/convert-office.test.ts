@@ -17,7 +17,7 @@ import {
   slidesXml,
 } from '../../support/formats/office.ts'
 import {extractPdfPages} from '../../support/formats/pdf.ts'
-import {inLibreOffice} from '../../support/formats/word.ts'
+import {testIfLibreOfficeInstalled} from '../../support/formats/word.ts'
 
 async function converted(bytes: Buffer, extension: string) {
   const known = await detectFileKind(`file.${extension}`, bytes, allFileKinds)
@@ -28,7 +28,7 @@ async function converted(bytes: Buffer, extension: string) {
 const printed = async (bytes: Buffer, extension: string) =>
   (await extractPdfPages(await converted(bytes, extension))).map((page) => page.replaceAll(' ', '').trim())
 
-inLibreOffice(test)(
+testIfLibreOfficeInstalled(test)(
   'a workbook converted to PDF shows Thai dates and cached formula results, and omits hidden sheets',
   async (t) => {
     t.timeout(240_000)
@@ -57,27 +57,30 @@ inLibreOffice(test)(
   },
 )
 
-inLibreOffice(test)('text in TH Sarabun keeps its width and line spacing when converted to PDF', async (t) => {
-  t.timeout(240_000)
-  const lineHeights = {'TH SarabunPSK': 18.1, 'TH SarabunIT๙': 18.1, 'TH Sarabun New': 21.3}
-  const text = 'รายงานผลการตรวจสอบภายใน ของกองกลาง'
-  const line = (font: string) => new TextRun({text, font, size: 32, break: 1})
-  const page = (font: string) => new Paragraph({children: [line(font), line(font)], pageBreakBefore: true})
-  const pdf = await getDocumentProxy(
-    await converted(await buildTestWordFile(...Object.keys(lineHeights).map(page)), 'docx'),
-  )
-  for (const [at, height] of Object.values(lineHeights).entries()) {
-    const {items} = await (await pdf.getPage(at + 1)).getTextContent()
-    const runs = items.flatMap((item) => ('str' in item && item.str ? item : []))
-    const width = Math.max(...runs.map((run) => run.transform[4] + run.width)) - 72
-    const distance = runs[0]?.transform[5] - runs.at(-1)?.transform[5]
-    // 191 is the total width of this text in TH SarabunPSK.
-    t.true(Math.abs(width - 191) < 2, `width ${width}`)
-    t.true(Math.abs(distance - height) < 0.2, `distance ${distance}`)
-  }
-})
+testIfLibreOfficeInstalled(test)(
+  'text in TH Sarabun keeps its width and line spacing when converted to PDF',
+  async (t) => {
+    t.timeout(240_000)
+    const lineHeights = {'TH SarabunPSK': 18.1, 'TH SarabunIT๙': 18.1, 'TH Sarabun New': 21.3}
+    const text = 'รายงานผลการตรวจสอบภายใน ของกองกลาง'
+    const line = (font: string) => new TextRun({text, font, size: 32, break: 1})
+    const page = (font: string) => new Paragraph({children: [line(font), line(font)], pageBreakBefore: true})
+    const pdf = await getDocumentProxy(
+      await converted(await buildTestWordFile(...Object.keys(lineHeights).map(page)), 'docx'),
+    )
+    for (const [at, height] of Object.values(lineHeights).entries()) {
+      const {items} = await (await pdf.getPage(at + 1)).getTextContent()
+      const runs = items.flatMap((item) => ('str' in item && item.str ? item : []))
+      const width = Math.max(...runs.map((run) => run.transform[4] + run.width)) - 72
+      const distance = runs[0]?.transform[5] - runs.at(-1)?.transform[5]
+      // 191 is the total width of this text in TH SarabunPSK.
+      t.true(Math.abs(width - 191) < 2, `width ${width}`)
+      t.true(Math.abs(distance - height) < 0.2, `distance ${distance}`)
+    }
+  },
+)
 
-inLibreOffice(test)(
+testIfLibreOfficeInstalled(test)(
   'slides, WebP images and legacy Office files are converted to PDF, and a corrupt file fails',
   async (t) => {
     t.timeout(480_000)
@@ -137,7 +140,7 @@ test('a legacy Office file is accepted only where that format is allowed, and on
     t.like(await detectFileKind('ก.doc', fileOf(streams), allFileKinds), {problem: {key: 'file.lockedOffice'}})
 })
 
-inLibreOffice(test)(
+testIfLibreOfficeInstalled(test)(
   'a converted Word file keeps its saved date, file name field and checkboxes; a file with an equation is not converted',
   async (t) => {
     t.timeout(240_000)

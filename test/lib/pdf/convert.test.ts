@@ -29,7 +29,7 @@ import {
 } from '../../support/formats/linked-files.ts'
 import {saveWithLibreOffice} from '../../support/formats/office.ts'
 import {extractPdfPages} from '../../support/formats/pdf.ts'
-import {inLibreOffice} from '../../support/formats/word.ts'
+import {testIfLibreOfficeInstalled} from '../../support/formats/word.ts'
 import {sampleFileBytes} from '../../support/services/files.ts'
 
 const linkedWidth = 37
@@ -98,14 +98,17 @@ async function inMicrosoftFormats(folder: string, frames: string, options = {}):
   )
 }
 
-inLibreOffice(test)('conversion does not fetch a linked picture from the disk or from a server', async (t) => {
-  const {picture, url, convert} = await linkTargets(t)
-  for (const address of [picture, url])
-    for (const [name, file] of Object.entries(await filesWithLinkedPicture(address)))
-      t.is(await textIn(await convert(name, file)), 'linked', name)
-})
+testIfLibreOfficeInstalled(test)(
+  'conversion does not fetch a linked picture from the disk or from a server',
+  async (t) => {
+    const {picture, url, convert} = await linkTargets(t)
+    for (const address of [picture, url])
+      for (const [name, file] of Object.entries(await filesWithLinkedPicture(address)))
+        t.is(await textIn(await convert(name, file)), 'linked', name)
+  },
+)
 
-inLibreOffice(test)('a linked picture is not read in any Microsoft format', async (t) => {
+testIfLibreOfficeInstalled(test)('a linked picture is not read in any Microsoft format', async (t) => {
   const {folder, picture, convert} = await linkTargets(t)
   // When saving, LibreOffice embeds a copy of a linked picture. The picture on disk is changed afterwards, so that the
   // test can tell whether the PDF shows the embedded copy or the linked file.
@@ -116,7 +119,7 @@ inLibreOffice(test)('a linked picture is not read in any Microsoft format', asyn
     t.regex(await textIn(await convert(name, file)), /^linked$|Own words/, name)
 })
 
-inLibreOffice(test)('conversion does not follow a link inside an embedded document', async (t) => {
+testIfLibreOfficeInstalled(test)('conversion does not follow a link inside an embedded document', async (t) => {
   const {folder, picture, convert} = await linkTargets(t)
   const parts = {'Object 1/content.xml': buildOdfContentXml('spreadsheet', odfSheet(odfImage(picture)))}
   const object = odfFrame('<draw:object xlink:href="./Object 1"/>')
@@ -125,7 +128,7 @@ inLibreOffice(test)('conversion does not follow a link inside an embedded docume
   for (const [name, file] of Object.entries(files)) t.regex(await textIn(await convert(name, file)), /Own words/, name)
 })
 
-inLibreOffice(test)('a file whose content does not match its extension is not converted', async (t) => {
+testIfLibreOfficeInstalled(test)('a file whose content does not match its extension is not converted', async (t) => {
   const {picture, convert} = await linkTargets(t)
   const files = {
     'rtf.ppt': Buffer.from(`{\\rtf1 {\\field{\\*\\fldinst INCLUDEPICTURE "${picture}" \\\\d}{\\fldrslt x}}}`),
@@ -135,7 +138,7 @@ inLibreOffice(test)('a file whose content does not match its extension is not co
   for (const [name, file] of Object.entries(files)) t.is(typeof (await convert(name, file)), 'string', name)
 })
 
-inLibreOffice(test)('an INCLUDEPICTURE field in a .doc shows its saved picture', async (t) => {
+testIfLibreOfficeInstalled(test)('an INCLUDEPICTURE field in a .doc shows its saved picture', async (t) => {
   const {folder, url, convert} = await linkTargets(t)
   // To produce an INCLUDEPICTURE field, the document is saved with a hyperlink field, whose text and field type are
   // then patched in the binary file.
@@ -157,7 +160,7 @@ inLibreOffice(test)('an INCLUDEPICTURE field in a .doc shows its saved picture',
   t.true(hasPicture(await convert('field.doc', CFB.write(container, {type: 'buffer'})), embeddedPictureWidth))
 })
 
-inLibreOffice(test)(
+testIfLibreOfficeInstalled(test)(
   'linked sections, include fields and formulas read no external file or URL during conversion',
   async (t) => {
     const {folder, picture, table, url, convert} = await linkTargets(t)
@@ -187,7 +190,7 @@ inLibreOffice(test)(
   },
 )
 
-inLibreOffice(test)(
+testIfLibreOfficeInstalled(test)(
   'a file with a hyperlink, a template, a picture and a chart is converted to PDF from every format',
   async (t) => {
     const {folder, table, url, convert} = await linkTargets(t)
@@ -229,7 +232,7 @@ inLibreOffice(test)(
   },
 )
 
-inLibreOffice(test)(
+testIfLibreOfficeInstalled(test)(
   'even if a document’s links are not removed, LibreOffice makes no URL request with Mukda’s settings, whereas it does with its default settings',
   async (t) => {
     const {folder, url, connections} = await linkTargets(t)

@@ -3,14 +3,14 @@ import fc from 'fast-check'
 import {
   addDays,
   addWorkingDays,
+  buildDefaultHolidayCalendar,
   buildHolidayCalendar,
   daysBetween,
   isWorkingDay,
-  shippedCalendar,
   weekdayOf,
 } from '#thai'
 
-const calendar = shippedCalendar()
+const calendar = buildDefaultHolidayCalendar()
 const empty = buildHolidayCalendar([], [2026, 2027])
 const dayOfTable = fc.integer({min: 0, max: 364 + 250}).map((count) => addDays('2026-01-01', count))
 

@@ -1,5 +1,5 @@
 import test from 'ava'
-import {isDay, shippedCalendar, shippedHolidays, shippedHolidayYears, weekdayOf} from '#thai'
+import {buildDefaultHolidayCalendar, isDay, shippedHolidays, shippedHolidayYears, weekdayOf} from '#thai'
 
 const holidays = shippedHolidays()
 const ofYear = (year: number) => holidays.filter(({day}) => day.startsWith(String(year))).map(({day}) => day.slice(5))
@@ -30,7 +30,7 @@ test('the holiday table lists each date once, in order, with a Thai and an Engli
 })
 
 test('the substitution days for holidays on a weekend all fall on weekdays', (t) => {
-  const calendar = shippedCalendar()
+  const calendar = buildDefaultHolidayCalendar()
   const substitutions = holidays.filter(({nameEn}) => nameEn.startsWith('Substitution'))
   t.is(substitutions.length, 6)
   for (const {day} of substitutions) t.true(weekdayOf(day) >= 1 && weekdayOf(day) <= 5, day)
@@ -39,7 +39,7 @@ test('the substitution days for holidays on a weekend all fall on weekdays', (t)
 
 test('the shipped calendar covers the years it has a table for and no other', (t) => {
   t.deepEqual(shippedHolidayYears(), [2026, 2027])
-  const calendar = shippedCalendar()
+  const calendar = buildDefaultHolidayCalendar()
   t.true(calendar.covers('2026-01-01'))
   t.true(calendar.covers('2027-12-31'))
   t.false(calendar.covers('2025-12-31'))

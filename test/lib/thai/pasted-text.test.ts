@@ -1,7 +1,7 @@
 import test from 'ava'
 import fc from 'fast-check'
 import {hasEquivalentText} from '#services/approvals/decision.ts'
-import {findMissingLines} from '#services/approvals/differences.ts'
+import {findLinesMissingFromDocument} from '#services/approvals/differences.ts'
 import type {DocumentBlock} from '#services/documents'
 import {
   buildNormalisedSearchText,
@@ -109,8 +109,8 @@ test('an approval request stored with a misaligned table is not reported as chan
     {kind: 'table', head: cells('รายการ||งบประมาณ|เบิกจ่าย'), rows: [cells('ค่าวิทยากร|80,000|45,000|')]},
   ])
   const typed = (text: string) => request(parseTextIntoBlocks(text))
-  t.deepEqual(findMissingLines(frozen.document, parseTextIntoBlocks(aligned)), [])
-  t.is(findMissingLines(frozen.document, parseTextIntoBlocks(aligned.replace('45', '46'))).length, 1)
+  t.deepEqual(findLinesMissingFromDocument(frozen.document, parseTextIntoBlocks(aligned)), [])
+  t.is(findLinesMissingFromDocument(frozen.document, parseTextIntoBlocks(aligned.replace('45', '46'))).length, 1)
   t.true(hasEquivalentText(frozen, typed(aligned)))
   t.true(hasEquivalentText(request([{kind: 'text', text: 'ก 5'}]), typed('\tก\t\t5')))
   const lines = request(['รายการ รับ จ่าย', 'ก 100', 'ข 50'].map((text) => ({kind: 'text', text})))

@@ -1,8 +1,8 @@
 import test, {type ExecutionContext} from 'ava'
 import type {Role} from '#core'
 import {runComplianceCheck} from '#modules/compliance'
-import {auditOffice, type Staff} from '../../support/audit/audit-office.ts'
-import {postAccepted, readPageJson} from '../../support/audit/audit-plans.ts'
+import {type Staff, setUpAuditOffice} from '../../support/audit/audit-office.ts'
+import {postAndAssertAccepted, readPageJson} from '../../support/audit/audit-plans.ts'
 import {type AuditUnitIds, insertTestEngagement, insertTestFinding} from '../../support/compliance/rule-subjects.ts'
 import {externalFindingInput} from '../../support/external-findings.ts'
 
@@ -20,7 +20,7 @@ async function itemsOf(who: Staff): Promise<Item[]> {
 
 /** Sets up an unplanned engagement with one issued finding that has no response, and one draft finding. */
 async function audited(t: ExecutionContext) {
-  const office = await auditOffice(t)
+  const office = await setUpAuditOffice(t)
   const {deps, id, unit} = office
   const agencyId = id('สำนักงานคลังจังหวัดมุกดาหาร')
   const place: AuditUnitIds = {unitId: unit, provinceId: id('จังหวัดมุกดาหาร'), agencyId}
@@ -63,8 +63,8 @@ test('the audit unit and the governor see the compliance results of engagements 
 })
 
 test('a finding from an external audit body is subject to the follow-up rule, but not to the rules on required content and response time', async (t) => {
-  const {deps, id, auditor, chief} = await auditOffice(t)
-  await postAccepted(t, auditor, '/audit/findings/others', externalFindingInput(id('สำนักงานคลังจังหวัดมุกดาหาร')))
+  const {deps, id, auditor, chief} = await setUpAuditOffice(t)
+  await postAndAssertAccepted(t, auditor, '/audit/findings/others', externalFindingInput(id('สำนักงานคลังจังหวัดมุกดาหาร')))
   await runComplianceCheck(deps, {full: true})
   const ofFinding = (await itemsOf(chief)).filter(({record}) => record.label.includes('ตรวจรับงาน'))
   const of = (rule: string) => ofFinding.find((item) => item.rule.id.endsWith(`/${rule}`))

@@ -1,5 +1,5 @@
 import test from 'ava'
-import {idFromPath, planItemInput, postAccepted, readPageJson} from '../../support/audit/audit-plans.ts'
+import {idFromPath, planItemInput, postAndAssertAccepted, readPageJson} from '../../support/audit/audit-plans.ts'
 import {setUpOpenedEngagement} from '../../support/audit/engagements.ts'
 import {createExternalPeer} from '../../support/audit/working-papers.ts'
 
@@ -15,14 +15,19 @@ test('the cached list of engagements is separate for each user, and is refreshed
   t.is(seen.add, null)
   t.not(seen.lead, first.lead)
   t.not((await readPageJson(chief, `${path}&lang=en`)).title, first.title)
-  await postAccepted(t, chief, `${plan}/editions`, {reason: 'เพิ่มงาน'})
-  await postAccepted(t, chief, `${plan}/items`, planItemInput({agency, auditors}, {what: 'ตรวจสอบยานพาหนะ'}))
-  const paper = await postAccepted(t, chief, `${plan}/proposal`, {route: 'governor', note: ''})
-  await postAccepted(t, governor, `${paper}/signature`, {outcome: 'approve', words: '', returnTo: '', version: '1'})
+  await postAndAssertAccepted(t, chief, `${plan}/editions`, {reason: 'เพิ่มงาน'})
+  await postAndAssertAccepted(t, chief, `${plan}/items`, planItemInput({agency, auditors}, {what: 'ตรวจสอบยานพาหนะ'}))
+  const paper = await postAndAssertAccepted(t, chief, `${plan}/proposal`, {route: 'governor', note: ''})
+  await postAndAssertAccepted(t, governor, `${paper}/signature`, {
+    outcome: 'approve',
+    words: '',
+    returnTo: '',
+    version: '1',
+  })
   const after = await readPageJson(chief, path)
   t.is(after.unopened.length, first.unopened.length + 1)
   t.not(after.lead, first.lead)
-  await postAccepted(t, chief, after.unopened[0].open.action)
+  await postAndAssertAccepted(t, chief, after.unopened[0].open.action)
   const again = await readPageJson(chief, path)
   t.is(again.lead, first.lead)
   t.is(again.items.length, first.items.length + 1)

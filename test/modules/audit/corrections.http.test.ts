@@ -1,10 +1,10 @@
 import test from 'ava'
 import {listWithdrawalLinks, resubmitForm} from '../../support/audit/audit-corrections.ts'
-import {auditOffice} from '../../support/audit/audit-office.ts'
+import {setUpAuditOffice} from '../../support/audit/audit-office.ts'
 import {
   paperApprovalInput,
   readActionsSignedOnPaper,
-  scan,
+  sampleScanUpload,
   setUpAuditUnitWithDraftPlan,
   submitWithScan,
 } from '../../support/audit/audit-paper.ts'
@@ -13,11 +13,15 @@ import {
   extractFormErrors,
   idFromPath,
   instructionDecisionInput,
-  postAccepted,
+  postAndAssertAccepted,
   readPageJson,
   returnForRevisionInput,
 } from '../../support/audit/audit-plans.ts'
-import {engagementLifecycleStages, engagementOffice, loadEngagementState} from '../../support/audit/engagement-walk.ts'
+import {
+  engagementLifecycleStages,
+  loadEngagementState,
+  setUpEngagementWithUsers,
+} from '../../support/audit/engagement-walk.ts'
 import {setUpAuditInFieldwork} from '../../support/audit/findings.ts'
 import {setUpAuditedAgency} from '../../support/audit/follow-up.ts'
 import {workingPaperOffice} from '../../support/audit/working-papers.ts'
@@ -62,7 +66,7 @@ test('withdrawing the decision on a deadline extension makes the request pending
   t.like(await rowOf(page), {doneReportedOn: '2027-01-15', lastFollowedUpOn: null})
   const verify = () =>
     submitWithScan(auditor.client, `${page}/verification`, {outcome: 'verified', onDay: '15/1/2570', words: 'ครบ'}, [
-      {...scan, field: 'files'},
+      {...sampleScanUpload, field: 'files'},
     ])
   await verify()
   await resubmitForm(t, auditor, await last())
@@ -74,7 +78,7 @@ test('withdrawing the decision on a deadline extension makes the request pending
 })
 
 test('an audit recorded from paper can have its notice and work programme details corrected, or be reverted to planned', async (t) => {
-  const {chief, auditor, deps} = await auditOffice(t, {today: '2027-01-25'})
+  const {chief, auditor, deps} = await setUpAuditOffice(t, {today: '2027-01-25'})
   const {engagement} = await enterExistingAuditWork(chief.client, 'สำนักงานคลังจังหวัดมุกดาหาร')
   const form = `${engagement}/correction`
   const sent = () => deps.db.selectFrom('distribution').select(['letter', 'sentOn']).execute()
@@ -109,7 +113,7 @@ test('an audit recorded from paper can have its notice and work programme detail
   const row = await deps.db.selectFrom('engagement').selectAll().executeTakeFirstOrThrow()
   t.like(row, {state: 'planned', notifiedOn: null, cancelReason: null})
   await resubmitForm(t, chief, `${engagement}/cancellation`)
-  await postAccepted(t, chief, `/audit/engagements/planned/${row.planItemId}`)
+  await postAndAssertAccepted(t, chief, `/audit/engagements/planned/${row.planItemId}`)
   await resubmitForm(t, chief, `${engagement}/mistake`, {}, 409)
 })
 
@@ -134,7 +138,7 @@ test('correcting the draft report’s date also changes its findings’ issue da
 onceOf(test)(
   'mistakes can be corrected at every stage of an audit, and each correction has readable text in the history',
   async (t) => {
-    const office = await engagementOffice(t)
+    const office = await setUpEngagementWithUsers(t)
     const {chief, auditor, engagement, deps} = office
     const found = await watchForAuditTrailGaps(deps)
     const form = `${engagement}/correction`
@@ -181,17 +185,17 @@ onceOf(test)(
 )
 
 test('the governor’s orders stay in force until the amended report is decided, and both versions remain readable', async (t) => {
-  const office = await engagementOffice(t)
+  const office = await setUpEngagementWithUsers(t)
   const {engagement, people} = office
   const {chief, auditor, governor, contact} = people
   for (const {come} of engagementLifecycleStages.slice(0, -1)) await come(t, office)
   const report = `${engagement}/report`
   const orders = async () => (await contact.client.get(`/audits/${idFromPath(engagement)}`)).text
   const decide = async (outcome: typeof instructionDecisionInput) =>
-    postAccepted(
+    postAndAssertAccepted(
       t,
       governor,
-      `${await postAccepted(t, chief, `${report}/proposal`, {route: 'governor', note: ''})}/signature`,
+      `${await postAndAssertAccepted(t, chief, `${report}/proposal`, {route: 'governor', note: ''})}/signature`,
       outcome,
     )
   await resubmitForm(t, auditor, `${report}/revision`, {}, 403)
@@ -215,15 +219,15 @@ test('the governor’s orders stay in force until the amended report is decided,
 })
 
 test('an annual report is amended by a second version, and both versions remain readable', async (t) => {
-  const {chief, governor} = await auditOffice(t)
-  const report = await postAccepted(t, chief, '/audit/annual-reports', {year: '2570'})
+  const {chief, governor} = await setUpAuditOffice(t)
+  const report = await postAndAssertAccepted(t, chief, '/audit/annual-reports', {year: '2570'})
   const parts = {significantRisks: 'ก', fraudRisk: 'ก', complaintSystem: 'ก', financialControl: 'ก', lawsuits: 'ก'}
   async function note(overview: string) {
     await resubmitForm(t, chief, `${report}/edit`, {...parts, overview})
-    await postAccepted(
+    await postAndAssertAccepted(
       t,
       governor,
-      `${await postAccepted(t, chief, `${report}/proposal`, {route: 'governor', note: ''})}/signature`,
+      `${await postAndAssertAccepted(t, chief, `${report}/proposal`, {route: 'governor', note: ''})}/signature`,
       acknowledgeDecisionInput,
     )
   }
@@ -300,7 +304,7 @@ test('an auditor with an impairment cannot withdraw a verification, even as chie
 
 test('withdrawing a charter’s latest review resets its review date to the previous review', async (t) => {
   const {chief, record, deps} = await setUpAuditUnitWithDraftPlan(t)
-  const charter = await postAccepted(t, chief, '/audit/charter', {text: 'กฎบัตร'})
+  const charter = await postAndAssertAccepted(t, chief, '/audit/charter', {text: 'กฎบัตร'})
   await record(`${charter}/from-paper`, paperApprovalInput)
   for (const reviewedOn of ['1/12/2569', '5/1/2570'])
     await resubmitForm(t, chief, `${charter}/review`, {reviewedOn, result: 'fit'})
@@ -311,7 +315,7 @@ test('withdrawing a charter’s latest review resets its review date to the prev
 test('only its author can withdraw a review note', async (t) => {
   const {chief, auditor, paper} = await workingPaperOffice(t)
   const page = await paper()
-  await postAccepted(t, chief, `${page}/notes`, {note: 'ผิดฉบับ'})
+  await postAndAssertAccepted(t, chief, `${page}/notes`, {note: 'ผิดฉบับ'})
   const [link] = await listWithdrawalLinks(chief, page)
   await resubmitForm(t, auditor, link, {}, 404)
   await resubmitForm(t, chief, link)
@@ -324,11 +328,11 @@ test('the letter numbers of a serious finding’s urgent report and of a finding
   await resubmitForm(t, chief, `${page}/urgent-report`, {letter: 'ผิด'})
   await resubmitForm(t, chief, (await readPageJson(chief, page)).correctReport, {letter: 'ถูก', reportedOn: '6/1/2570'})
   t.like(await rowOf(page), {seriousLetter: 'ถูก', seriousReportedOn: '2027-01-06'})
-  const edition = await postAccepted(t, auditor, `${page}/editions/withdrawal`, {
+  const edition = await postAndAssertAccepted(t, auditor, `${page}/editions/withdrawal`, {
     reason: 'ซ้ำ',
     version: String((await rowOf(page)).version),
   })
-  await postAccepted(t, chief, `${edition}/issue`, {letter: 'ผิด', version: '1'})
+  await postAndAssertAccepted(t, chief, `${edition}/issue`, {letter: 'ผิด', version: '1'})
   await resubmitForm(t, chief, (await readPageJson(chief, edition)).correctLetter, {letter: 'ฉบับถูก'})
   t.regex((await chief.client.get(`${edition}/print`)).text, /ฉบับถูก/)
 })

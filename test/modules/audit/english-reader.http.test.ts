@@ -1,7 +1,7 @@
 // What a reader without Thai gets from the findings' workbook and from a report that awaits a decision.
 import {read as readWorkbook, utils} from '@e965/xlsx'
 import test from 'ava'
-import {postAccepted, readPageJson, returnForRevisionInput} from '../../support/audit/audit-plans.ts'
+import {postAndAssertAccepted, readPageJson, returnForRevisionInput} from '../../support/audit/audit-plans.ts'
 import {writeFixture} from '../../support/audit/findings.ts'
 import {setUpAuditedAgency} from '../../support/audit/follow-up.ts'
 import {engagementReadyForReport, writeAndSubmitReport} from '../../support/audit/reports.ts'
@@ -10,7 +10,7 @@ import {externalFindingInput} from '../../support/external-findings.ts'
 test('the English export of findings adds translated agency names and severities, and the file can be imported again', async (t) => {
   const {auditor, agency} = await setUpAuditedAgency(t)
   const {client} = auditor
-  await postAccepted(t, auditor, '/audit/findings/others', externalFindingInput(agency, {severity: 'ต่ำ'}))
+  await postAndAssertAccepted(t, auditor, '/audit/findings/others', externalFindingInput(agency, {severity: 'ต่ำ'}))
   async function download(lang: string) {
     const headers = {cookie: client.cookie ?? ''}
     const bytes = await (await fetch(`${client.url}/audit/findings/export.xlsx?lang=${lang}`, {headers})).bytes()
@@ -34,9 +34,17 @@ test('an English page summarises the report that awaits a decision, above the Th
   const {deps, auditor, chief, governor, agency, report} = await engagementReadyForReport(t)
   const finding = {title: 'No vouchers', conditionFound: 'Three claims lack receipts', severity: 'ต่ำ'}
   await writeFixture(deps, (db) => db.updateTable('finding').set(finding).execute())
-  await postAccepted(t, auditor, `${report}/edit`, {summary: 'Controls are weak', rating: 'ควรปรับปรุง', version: '0'})
-  await postAccepted(t, auditor, `${report}/orders`, {agencyId: agency, what: 'Recover the money', byWhen: '31/3/2570'})
-  const request = await postAccepted(t, chief, `${report}/proposal`, {route: 'governor', note: ''})
+  await postAndAssertAccepted(t, auditor, `${report}/edit`, {
+    summary: 'Controls are weak',
+    rating: 'ควรปรับปรุง',
+    version: '0',
+  })
+  await postAndAssertAccepted(t, auditor, `${report}/orders`, {
+    agencyId: agency,
+    what: 'Recover the money',
+    byWhen: '31/3/2570',
+  })
+  const request = await postAndAssertAccepted(t, chief, `${report}/proposal`, {route: 'governor', note: ''})
   const summary = summaryIn((await governor.client.get(`${request}?lang=en`)).text)
   for (const expected of [
     /Mukdahan Treasury Office/,
@@ -54,6 +62,6 @@ test('the English summary is hidden once an audit report is returned for revisio
   const request = await writeAndSubmitReport(t, office)
   const summary = async () => summaryIn((await office.governor.client.get(`${request}?lang=en`)).text)
   t.not(await summary(), '')
-  await postAccepted(t, office.governor, `${request}/signature`, returnForRevisionInput)
+  await postAndAssertAccepted(t, office.governor, `${request}/signature`, returnForRevisionInput)
   t.is(await summary(), '')
 })

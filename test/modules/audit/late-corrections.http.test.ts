@@ -1,9 +1,18 @@
 import test from 'ava'
 import {resubmitForm} from '../../support/audit/audit-corrections.ts'
-import {auditOffice} from '../../support/audit/audit-office.ts'
-import {acknowledgeDecisionInput, idFromPath, postAccepted, readPageJson} from '../../support/audit/audit-plans.ts'
+import {setUpAuditOffice} from '../../support/audit/audit-office.ts'
+import {
+  acknowledgeDecisionInput,
+  idFromPath,
+  postAndAssertAccepted,
+  readPageJson,
+} from '../../support/audit/audit-plans.ts'
 import {auditableInput, riskScoreInput} from '../../support/audit/auditables.ts'
-import {engagementLifecycleStages, engagementOffice, loadEngagementState} from '../../support/audit/engagement-walk.ts'
+import {
+  engagementLifecycleStages,
+  loadEngagementState,
+  setUpEngagementWithUsers,
+} from '../../support/audit/engagement-walk.ts'
 import {setUpApprovedPlan} from '../../support/audit/engagements.ts'
 import {setUpAuditedAgency} from '../../support/audit/follow-up.ts'
 import {onceOf} from '../../support/database.ts'
@@ -35,7 +44,7 @@ onceOf(test)(
     await resubmitForm(t, chief, correct, year)
     await resubmitForm(t, chief, correct, year, 409)
     t.is((await chief.client.post('/audit/risk/reopening/2571', {})).status, 409)
-    await postAccepted(t, auditor, `${well}/risk`, {...riskScoreInput('1'), strategy: '2'})
+    await postAndAssertAccepted(t, auditor, `${well}/risk`, {...riskScoreInput('1'), strategy: '2'})
     await settle(422, {scale: '5'})
     await settle(303)
     const row = await deps.db
@@ -44,12 +53,12 @@ onceOf(test)(
       .where('id', '=', idFromPath(well))
       .executeTakeFirstOrThrow()
     t.is(row.risk, 230)
-    await postAccepted(t, auditor, well, auditableInput(agency, {name: 'ชื่อที่ถูก', version: String(row.version)}))
+    await postAndAssertAccepted(t, auditor, well, auditableInput(agency, {name: 'ชื่อที่ถูก', version: String(row.version)}))
     await resubmitForm(t, chief, (await page()).conclude, year)
     t.like(await assessment(), {completedOn: '2027-01-04', correctingSince: null, summary: 'สองเรื่องเสี่ยงสูง'})
     t.deepEqual(await readPageJson(chief, `${plan}/print`), signed)
     await resubmitForm(t, chief, correct, year)
-    await postAccepted(t, chief, `${plan}/editions`, {reason: 'คะแนนเปลี่ยน'})
+    await postAndAssertAccepted(t, chief, `${plan}/editions`, {reason: 'คะแนนเปลี่ยน'})
     await propose()
     t.like(await assessment(), {correctingSince: null})
     await resubmitForm(t, chief, correct, year, 409)
@@ -60,7 +69,7 @@ onceOf(test)(
 onceOf(test)(
   'a draft report can be withdrawn and reissued, and a working paper can get an addendum after closure',
   async (t) => {
-    const office = await engagementOffice(t)
+    const office = await setUpEngagementWithUsers(t)
     const {engagement, deps, people} = office
     const {chief, auditor, contact} = people
     for (const {come} of engagementLifecycleStages.slice(0, 6)) await come(t, office)
@@ -97,8 +106,8 @@ test('a draft report cannot be withdrawn once the auditee has responded', async 
 })
 
 test('an annual report for the wrong year can be discarded, unless the governor has taken note of it', async (t) => {
-  const {chief, governor} = await auditOffice(t)
-  const begin = () => postAccepted(t, chief, '/audit/annual-reports', {year: '2570'})
+  const {chief, governor} = await setUpAuditOffice(t)
+  const begin = () => postAndAssertAccepted(t, chief, '/audit/annual-reports', {year: '2570'})
   const wrong = await begin()
   await resubmitForm(t, governor, `${wrong}/removal`, {}, 403)
   await resubmitForm(t, chief, (await readPageJson(chief, wrong)).discard)
@@ -106,8 +115,8 @@ test('an annual report for the wrong year can be discarded, unless the governor 
   const report = await begin()
   const parts = {significantRisks: 'ก', fraudRisk: 'ก', complaintSystem: 'ก', financialControl: 'ก', lawsuits: 'ก'}
   await resubmitForm(t, chief, `${report}/edit`, {...parts, overview: 'ก'})
-  const decision = await postAccepted(t, chief, `${report}/proposal`, {route: 'governor', note: ''})
-  await postAccepted(t, governor, `${decision}/signature`, acknowledgeDecisionInput)
+  const decision = await postAndAssertAccepted(t, chief, `${report}/proposal`, {route: 'governor', note: ''})
+  await postAndAssertAccepted(t, governor, `${decision}/signature`, acknowledgeDecisionInput)
   await resubmitForm(t, chief, `${report}/revision`)
   await resubmitForm(t, chief, `${report}/removal`, {}, 409)
 })

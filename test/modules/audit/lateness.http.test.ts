@@ -2,9 +2,15 @@ import test from 'ava'
 import type {Deps} from '#core'
 import {addDays} from '#thai'
 import {checkAndListRuleResults, setToday} from '../../duties/scenarios.ts'
-import {auditOffice} from '../../support/audit/audit-office.ts'
+import {setUpAuditOffice} from '../../support/audit/audit-office.ts'
 import {submitWithScan} from '../../support/audit/audit-paper.ts'
-import {approveInput, idFromPath, planItemInput, postAccepted, readPageJson} from '../../support/audit/audit-plans.ts'
+import {
+  approveInput,
+  idFromPath,
+  planItemInput,
+  postAndAssertAccepted,
+  readPageJson,
+} from '../../support/audit/audit-plans.ts'
 import {
   buildChiefAuditorContext,
   evidenceUploads,
@@ -24,7 +30,7 @@ const followUp = 'finding-followed-up'
 const reportRule = 'audit-report-within-two-months'
 
 test('one late follow-up call on each of 15 long-overdue findings does not remove any breach', async (t) => {
-  const office = await auditOffice(t)
+  const office = await setUpAuditOffice(t)
   const {deps, form} = buildChiefAuditorContext(t, office)
   await importFindings(
     t,
@@ -42,7 +48,7 @@ test('one late follow-up call on each of 15 long-overdue findings does not remov
 })
 
 test('an imported finding’s follow-up deadline is counted from its last follow-up, and a breach for lateness links to the late follow-up', async (t) => {
-  const office = await auditOffice(t)
+  const office = await setUpAuditOffice(t)
   const {deps, form} = buildChiefAuditorContext(t, office)
   await importFindings(t, office, ['1/11/2569'])
   const unanswered = ['open 2026-12-31', 'due 2027-03-01']
@@ -88,7 +94,7 @@ for (const [amendedOn, expected] of [
     const finding = `/audit/findings/${await office.issued()}`
     setToday(deps, amendedOn)
     const {location} = await form(`${finding}/editions/amendment`).send({cause: 'ขาดการสอบทาน', reason: 'พบข้อมูลใหม่'})
-    await postAccepted(t, office.auditor, `${location}/issue`, {letter: 'มห 1/5', version: '1'})
+    await postAndAssertAccepted(t, office.auditor, `${location}/issue`, {letter: 'มห 1/5', version: '1'})
     t.deepEqual(await states(deps, 'finding-responded'), [...expected])
     t.deepEqual(await states(deps, followUp), ['due 2027-03-11'])
   })
@@ -105,7 +111,7 @@ test('cancelling an engagement keeps the compliance results for reporting its se
     ['2/12/2569', ''],
     ['3/12/2569', '4/12/2569'],
   ] as const)
-    await postAccepted(t, chief, `${address}/referrals/new`, {
+    await postAndAssertAccepted(t, chief, `${address}/referrals/new`, {
       kind: 'obstruction',
       particulars: 'ไม่ส่งเอกสาร',
       arisesOn,
@@ -134,12 +140,12 @@ test('a report’s submission date must be between the draft report’s date and
   setToday(office.deps, '2027-03-05')
   const {deps, form} = buildChiefAuditorContext(t, office)
   const {chief, report, address} = office
-  await postAccepted(t, chief, `${report}/edit`, {summary: 'พบข้อบกพร่อง', version: '0'})
+  await postAndAssertAccepted(t, chief, `${report}/edit`, {summary: 'พบข้อบกพร่อง', version: '0'})
   for (const submittedOn of ['4/1/2570', '6/3/2570']) {
     const {error} = (await chief.client.postJson(`${report}/proposal`, {route: 'governor', submittedOn})).json()
     t.deepEqual(Object.keys(error.fields), ['submittedOn'])
   }
-  await postAccepted(t, chief, `${report}/proposal`, {route: 'governor'})
+  await postAndAssertAccepted(t, chief, `${report}/proposal`, {route: 'governor'})
   await form(`${address}/correction`).send({title: 'ตรวจการเงิน', reportSubmittedOn: '', reason: 'พิมพ์ผิด'})
   t.deepEqual(await states(deps, reportRule), ['late 2027-02-28'])
   await form(`${address}/correction`).send({reportSubmittedOn: '26/2/2570', reason: 'เสนอเป็นกระดาษไปก่อน'})
@@ -161,14 +167,14 @@ for (const [droppedOn, state] of [
         .execute(),
     )
     async function amend(change: () => Promise<unknown>) {
-      await postAccepted(t, chief, `${plan}/editions`, {reason: 'ปรับแผน'})
+      await postAndAssertAccepted(t, chief, `${plan}/editions`, {reason: 'ปรับแผน'})
       await change()
-      await postAccepted(t, governor, `${await office.propose()}/signature`, approveInput)
+      await postAndAssertAccepted(t, governor, `${await office.propose()}/signature`, approveInput)
     }
-    await amend(() => postAccepted(t, chief, `${plan}/items`, planItemInput(office, {what: 'ตรวจพัสดุ'})))
+    await amend(() => postAndAssertAccepted(t, chief, `${plan}/items`, planItemInput(office, {what: 'ตรวจพัสดุ'})))
     setToday(deps, droppedOn)
     await amend(async () =>
-      postAccepted(t, chief, (await readPageJson(chief, plan)).items[1].edit.replace(/edit$/, 'removal')),
+      postAndAssertAccepted(t, chief, (await readPageJson(chief, plan)).items[1].edit.replace(/edit$/, 'removal')),
     )
     t.deepEqual(await states(deps, 'annual-plan-carried-out'), [`${state} 2028-09-30`])
   })

@@ -4,11 +4,11 @@ import {engagementYears, listEngagements} from '#modules/audit/fieldwork/engagem
 import {listWorkingPapers} from '#modules/audit/fieldwork/paper/paper-list.store.ts'
 import {listBoardFindings} from '#modules/audit/follow-up/finding/board/board.store.ts'
 import {idFromPath} from '../../support/audit/audit-plans.ts'
-import {engagementOffice} from '../../support/audit/engagement-walk.ts'
+import {setUpEngagementWithUsers} from '../../support/audit/engagement-walk.ts'
 import {watchQueryPlans} from '../../support/query-plans.ts'
 
 test('the queries of long audit lists read an index in sort order, and sort at most one page of rows', async (t) => {
-  const {deps, people, engagement} = await engagementOffice(t)
+  const {deps, people, engagement} = await setUpEngagementWithUsers(t)
   const {ability} = people.chief.caller
   const {unitId} = await deps.db
     .selectFrom('engagement')

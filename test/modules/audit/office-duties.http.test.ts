@@ -1,11 +1,11 @@
 import test from 'ava'
 import duties from '../../../src/modules/audit/planning/universe/office-duties.json' with {type: 'json'}
-import {auditOffice, type Staff} from '../../support/audit/audit-office.ts'
+import {type Staff, setUpAuditOffice} from '../../support/audit/audit-office.ts'
 import {
   approveInput,
   extractFormErrors,
   planItemInput,
-  postAccepted,
+  postAndAssertAccepted,
   readPageJson,
   setUpAuditPlanning,
 } from '../../support/audit/audit-plans.ts'
@@ -23,7 +23,7 @@ type Field = {
 const fields = async (who: Staff): Promise<Field[]> => (await readPageJson(who, `${page}?year=2571`)).form.list
 
 test('auditors can add several duties of the Provincial Office to the audit universe at once, each under its responsible work group', async (t) => {
-  const {auditor} = await auditOffice(t)
+  const {auditor} = await setUpAuditOffice(t)
   const form = await auditor.client.get(`${page}?year=2571`)
   t.regex(form.text, /<legend[^>]*>ภารกิจของกลุ่มงานอำนวยการ/)
   t.regex(
@@ -31,7 +31,7 @@ test('auditors can add several duties of the Provincial Office to the audit univ
     /href="\/audit\/universe\/duties\?year&#x3D;2571"/,
   )
   const chosen = {year: '2571', administration: ['administration-10', 'administration-11'], office: 'office-1'}
-  t.is(await postAccepted(t, auditor, page, chosen), '/audit/universe?year=2571&kind=duty')
+  t.is(await postAndAssertAccepted(t, auditor, page, chosen), '/audit/universe?year=2571&kind=duty')
   const {items} = await readPageJson(auditor, '/audit/universe?year=2571&kind=duty')
   t.deepEqual(
     items.map(({name, agency}: {name: string; agency: string}) => [name, agency]).sort(),
@@ -46,9 +46,9 @@ test('auditors can add several duties of the Provincial Office to the audit univ
 })
 
 test('a duty that is already in the year’s audit universe is marked and not added again, even if it was entered by hand', async (t) => {
-  const {auditor, id} = await auditOffice(t)
+  const {auditor, id} = await setUpAuditOffice(t)
   const name = 'งานพัสดุของ สำนักงานจังหวัด'
-  await postAccepted(
+  await postAndAssertAccepted(
     t,
     auditor,
     '/audit/universe',
@@ -61,8 +61,14 @@ test('a duty that is already in the year’s audit universe is marked and not ad
   )
   t.regex((await auditor.client.get(`${page}?year=2571`)).text, /value="administration-10" checked disabled/)
   t.regex((await auditor.client.get(`${page}?year=2571&lang=en`)).text, /Already added for this year/)
-  await postAccepted(t, auditor, page, {year: '2571', administration: ['administration-10', 'administration-11']})
-  await postAccepted(t, auditor, page, {year: '2571', administration: ['administration-10', 'administration-11']})
+  await postAndAssertAccepted(t, auditor, page, {
+    year: '2571',
+    administration: ['administration-10', 'administration-11'],
+  })
+  await postAndAssertAccepted(t, auditor, page, {
+    year: '2571',
+    administration: ['administration-10', 'administration-11'],
+  })
   t.is((await readPageJson(auditor, '/audit/universe?year=2571')).total, 2)
   t.is((await marked()).length, 2)
 })
@@ -80,25 +86,25 @@ test('adding duties is rejected with an empty selection, after the year’s plan
   const head = await staff('unit-head', 'คลังจังหวัด', {unitId: agency})
   const one = {year: '2571', office: 'office-1'}
   for (const who of [governor, head]) t.true([403, 404].includes((await who.client.post(page, one)).status))
-  await postAccepted(t, auditor, `${plan}/items`, planItemInput(office))
+  await postAndAssertAccepted(t, auditor, `${plan}/items`, planItemInput(office))
   const paper = await propose()
   t.is((await auditor.client.post(page, one)).status, 409)
   t.is((await auditor.client.get(`${page}?year=2571`)).status, 409)
-  await postAccepted(t, governor, `${paper}/signature`, approveInput)
+  await postAndAssertAccepted(t, governor, `${paper}/signature`, approveInput)
   t.is((await readPageJson(auditor, '/audit/universe?year=2571')).duties, null)
 })
 
 test('the duties of a group that no longer exists are assigned to the Provincial Office itself', async (t) => {
-  const {auditor, merge} = await auditOffice(t)
+  const {auditor, merge} = await setUpAuditOffice(t)
   await merge('กลุ่มงานศูนย์ดำรงธรรมจังหวัด', 'กลุ่มงานอำนวยการ')
   const labels = (await fields(auditor)).map(({label}) => label)
   t.is(labels.filter((label) => label === 'ภารกิจของสำนักงานจังหวัดมุกดาหาร').length, 2)
-  await postAccepted(t, auditor, page, {year: '2571', damrongdhama: 'damrongdhama-3'})
+  await postAndAssertAccepted(t, auditor, page, {year: '2571', damrongdhama: 'damrongdhama-3'})
   t.is((await readPageJson(auditor, '/audit/universe?year=2571')).items[0].agency, 'สำนักงานจังหวัดมุกดาหาร')
 })
 
 test('the name field of an auditable area suggests the Provincial Office’s duties', async (t) => {
-  const {auditor} = await auditOffice(t)
+  const {auditor} = await setUpAuditOffice(t)
   const {text} = await auditor.client.get('/audit/universe/new?year=2571')
   t.regex(text, /<input[^>]*name="name"[^>]* list="f-name-list"/)
   t.regex(text, /<datalist id="f-name-list">.*<option value="งานรัฐพิธี ราชพิธี">/)

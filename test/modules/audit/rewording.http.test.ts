@@ -1,21 +1,21 @@
 import test, {type ExecutionContext} from 'ava'
-import {originalPath} from '#services/documents'
+import {signedOriginalPath} from '#services/documents'
 import {setUpFindingResponses} from '../../support/answers.ts'
 import {resubmitForm} from '../../support/audit/audit-corrections.ts'
-import {auditOffice, type Staff} from '../../support/audit/audit-office.ts'
+import {type Staff, setUpAuditOffice} from '../../support/audit/audit-office.ts'
 import {
   acknowledgeDecisionInput,
   approveInput,
   extractFormErrors,
   idFromPath,
   planItemInput,
-  postAccepted,
+  postAndAssertAccepted,
   readPageJson,
   setUpAuditPlanning,
 } from '../../support/audit/audit-plans.ts'
 import {
   engagementLifecycleStages,
-  engagementOffice,
+  setUpEngagementWithUsers,
   submitLinkedForm,
   today,
 } from '../../support/audit/engagement-walk.ts'
@@ -48,8 +48,8 @@ async function issueMemorandum(
 ) {
   const print = `${page}/print`
   const assertIssued = await editWordingAndAssertAccess(t, chief, auditor, {from: `${page}/proposal`, print})
-  const request = await postAccepted(t, chief, `${page}/proposal`, route)
-  await postAccepted(t, governor, `${request}/signature`, outcome)
+  const request = await postAndAssertAccepted(t, chief, `${page}/proposal`, route)
+  await postAndAssertAccepted(t, governor, `${request}/signature`, outcome)
   await assertIssued()
 
   const [form = ''] = /\/documents\/[\w/-]+\/originals\/1/.exec((await chief.client.get(print)).text) ?? []
@@ -71,15 +71,15 @@ test('the memoranda of plans, charter and annual report can be reworded, and get
   const {auditor, chief, agency, plan} = office
   await editWordingAndAssertAccess(t, chief, auditor, {print: '/audit/risk/print?year=2571'})
   await recordSignedCopy(t, chief.client, auditor.client, '/audit/risk/print?year=2571')
-  await postAccepted(t, auditor, `${plan}/items`, planItemInput(office))
+  await postAndAssertAccepted(t, auditor, `${plan}/items`, planItemInput(office))
   const years = {fromYear: '2571', toYear: '2573', strategy: 'ตรวจเรื่องเสี่ยงสูงก่อน', version: '0'}
-  const longTerm = await postAccepted(t, auditor, '/audit/long-term-plans', years)
+  const longTerm = await postAndAssertAccepted(t, auditor, '/audit/long-term-plans', years)
   const road = {what: 'ถนน', agencyId: agency, kind: 'compliance', years: ['2571'], why: '', version: '0'}
-  await postAccepted(t, auditor, `${longTerm}/items`, road)
-  const charter = await postAccepted(t, auditor, '/audit/charter', {text: 'วัตถุประสงค์', version: '0'})
+  await postAndAssertAccepted(t, auditor, `${longTerm}/items`, road)
+  const charter = await postAndAssertAccepted(t, auditor, '/audit/charter', {text: 'วัตถุประสงค์', version: '0'})
   for (const page of [plan, longTerm, charter]) await issueMemorandum(t, office, page)
 
-  const report = await postAccepted(t, auditor, '/audit/annual-reports', {year: '2570'})
+  const report = await postAndAssertAccepted(t, auditor, '/audit/annual-reports', {year: '2570'})
   const parts = ['overview', 'significantRisks', 'fraudRisk', 'complaintSystem', 'financialControl', 'lawsuits']
   await submitLinkedForm(t, auditor, `${report}/edit`, Object.fromEntries(parts.map((part) => [part, 'ไม่มี'])))
   await issueMemorandum(t, office, report, acknowledgeDecisionInput)
@@ -114,19 +114,19 @@ test('the audit report and the letters about its findings can be reworded, and a
   const editor = await findWordingEditorLink(chief, `${edition}/proposal`)
   t.is((await auditor.client.get(editor)).status, 403)
   await submitEditedWording(chief.client, editor, (text) => `${text} โดยด่วน`)
-  const request = await postAccepted(t, chief, `${edition}/proposal`, route)
-  await postAccepted(t, governor, `${request}/signature`, approveInput)
+  const request = await postAndAssertAccepted(t, chief, `${edition}/proposal`, route)
+  await postAndAssertAccepted(t, governor, `${request}/signature`, approveInput)
   t.regex(await printedText(chief.client, `${request}/print`), /ต่อไป โดยด่วน/)
   const print = `${edition}/print`
   const assertEdition = await editWordingAndAssertAccess(t, auditor, governor, {from: `${edition}/letter`, print})
-  const original = originalPath('finding-edition', idFromPath(edition), 2)
+  const original = signedOriginalPath('finding-edition', idFromPath(edition), 2)
   await sendWithScan(t, auditor, original, {letter: 'มห 3', signedOn: today}, print)
   await assertEdition()
   t.is((await readPageJson(auditor, `${edition}/letter`)).form.fields.letter.value, 'มห 3')
 })
 
 test('the cover letter of a draft report can be printed before it has a number, and signed documents are unaffected by later name changes', async (t) => {
-  const office = await engagementOffice(t)
+  const office = await setUpEngagementWithUsers(t)
   const {deps, chief, auditor, engagement, agency, people} = office
   t.is((await readPageJson(chief, engagement)).prints[0].href, `${engagement}/notice/print`)
   for (const {come} of engagementLifecycleStages.slice(0, 5)) await come(t, office)
@@ -143,8 +143,8 @@ test('the cover letter of a draft report can be printed before it has a number, 
 
   deps.clock.today = () => '2027-01-20'
   const naming = {manner: 'change', since: '18/1/2570', version: '1', ministry: 'กระทรวงการคลัง'}
-  await postAccepted(t, people.hr, `/personnel/units/${agency}/naming`, {...naming, name: 'สำนักงานชื่อใหม่'})
-  await postAccepted(t, people.hr, `/personnel/officials/${auditor.caller.actor.officialId}/entries/name`, {
+  await postAndAssertAccepted(t, people.hr, `/personnel/units/${agency}/naming`, {...naming, name: 'สำนักงานชื่อใหม่'})
+  await postAndAssertAccepted(t, people.hr, `/personnel/officials/${auditor.caller.actor.officialId}/entries/name`, {
     ...{formerTitle: 'นาย', formerFirstName: 'สอง', formerSurname: 'ใจดี', nameCause: 'choice'},
     ...{newTitle: 'นาย', newFirstName: 'สอง', newSurname: 'สกุลใหม่', validFrom: '18/1/2570'},
   })
@@ -156,9 +156,9 @@ test('the cover letter of a draft report can be printed before it has a number, 
 })
 
 test('a quality report and its letter can be reworded, and show a caveat until the office confirms the rating levels', async (t) => {
-  const office = await auditOffice(t)
+  const office = await setUpAuditOffice(t)
   const {chief, auditor} = office
-  const page = await postAccepted(t, auditor, '/audit/quality/assessments', {year: '2569'})
+  const page = await postAndAssertAccepted(t, auditor, '/audit/quality/assessments', {year: '2569'})
   await submitAllPracticeScores(t, auditor, page, '4')
   await submitAssessmentConclusion(t, chief, page)
   await issueMemorandum(t, office, page, acknowledgeDecisionInput)
@@ -171,7 +171,10 @@ test('a quality report and its letter can be reworded, and show a caveat until t
     )
   t.deepEqual(await caveats(), [true, true, true])
   const administrator = await office.staff('administrator', 'ผู้ดูแลระบบ')
-  await postAccepted(t, administrator, '/settings/audit.qualityLevelsChecked', {value: 'on', reason: 'เทียบแล้ว'})
+  await postAndAssertAccepted(t, administrator, '/settings/audit.qualityLevelsChecked', {
+    value: 'on',
+    reason: 'เทียบแล้ว',
+  })
   t.deepEqual(await caveats(), [false, false, false])
 
   await sendWithScan(t, chief, `${page}/sending`, {sentLetter: 'มห 1', sentOn: today}, print)

@@ -1,11 +1,11 @@
 import test from 'ava'
 import {listWithdrawalLinks, resubmitForm} from '../../support/audit/audit-corrections.ts'
-import {scan, submitWithScan} from '../../support/audit/audit-paper.ts'
-import {postAccepted, readPageJson} from '../../support/audit/audit-plans.ts'
+import {sampleScanUpload, submitWithScan} from '../../support/audit/audit-paper.ts'
+import {postAndAssertAccepted, readPageJson} from '../../support/audit/audit-plans.ts'
 import {findingResponseInput, setUpAuditedAgency} from '../../support/audit/follow-up.ts'
 import {workingPaperInput} from '../../support/audit/working-papers.ts'
 
-const files = [{...scan, field: 'files'}]
+const files = [{...sampleScanUpload, field: 'files'}]
 
 test('an auditor can delete attachments of a response or progress report, but not the last evidence for a verification', async (t) => {
   const {auditor, contact, head, issued, rowOf, address, deps} = await setUpAuditedAgency(t)
@@ -17,17 +17,17 @@ test('an auditor can delete attachments of a response or progress report, but no
   await submitWithScan(contact.client, `/audits/findings/${id}/response`, findingResponseInput(), files)
   const wrongScans = await fileOf('AgencyAnswer')
   await resubmitForm(t, auditor, form, {wrongScans, version: String((await rowOf(id)).version)}, 422)
-  await postAccepted(t, head, `/audits/findings/${id}/confirmation`, {version: '1'})
+  await postAndAssertAccepted(t, head, `/audits/findings/${id}/confirmation`, {version: '1'})
   await submitWithScan(head.client, `/audits/findings/${id}/progress`, {percent: '100', words: 'ครบ'}, files)
   await resubmitForm(t, auditor, `${page}/verification`, {outcome: 'verified', words: 'ครบ'})
   t.true((await auditor.client.get(page)).text.includes(form))
   await resubmitForm(t, contact, form, {wrongScans}, 404)
   await resubmitForm(t, auditor, form, {wrongScans, reason: ''}, 422)
-  const paper = await postAccepted(t, auditor, `${address}/papers`, {...workingPaperInput, reference: 'A-1'})
-  await postAccepted(t, auditor, `${paper}/evidence/sent`, {sent: wrongScans})
+  const paper = await postAndAssertAccepted(t, auditor, `${address}/papers`, {...workingPaperInput, reference: 'A-1'})
+  await postAndAssertAccepted(t, auditor, `${paper}/evidence/sent`, {sent: wrongScans})
   await resubmitForm(t, auditor, form, {wrongScans}, 422)
   const evidence = await deps.db.selectFrom('evidence').select('id').executeTakeFirstOrThrow()
-  await postAccepted(t, auditor, `${paper}/evidence/${evidence.id}/removal`)
+  await postAndAssertAccepted(t, auditor, `${paper}/evidence/${evidence.id}/removal`)
   await resubmitForm(t, auditor, form, {wrongScans})
   t.is((await head.client.get(`/files/${wrongScans}`)).status, 404)
   const last = {wrongScans: await fileOf('AgencyFollowUp')}
@@ -50,7 +50,7 @@ test('the team can delete a file from a document request and the receipt stays, 
   await resubmitForm(t, contact, one.wrongFiles, {wrongScans: one.files[0].id}, 404)
   await resubmitForm(t, auditor, one.wrongFiles, {wrongScans: one.files[0].id})
   t.deepEqual(await items(), [{...one, files: [], wrongFiles: null}, other])
-  const paper = await postAccepted(t, auditor, `${address}/papers`, {...workingPaperInput, reference: 'A-1'})
-  await postAccepted(t, auditor, `${paper}/evidence/sent`, {sent: other.files[0].id})
+  const paper = await postAndAssertAccepted(t, auditor, `${address}/papers`, {...workingPaperInput, reference: 'A-1'})
+  await postAndAssertAccepted(t, auditor, `${paper}/evidence/sent`, {sent: other.files[0].id})
   t.regex(await resubmitForm(t, auditor, other.wrongFiles, {wrongScans: other.files[0].id}, 422), /ใช้เป็นหลักฐาน/)
 })

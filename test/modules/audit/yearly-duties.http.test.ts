@@ -2,9 +2,9 @@ import test from 'ava'
 import type {Deps} from '#core'
 import {runComplianceCheck} from '#modules/compliance'
 import {readOfficeFigures} from '#modules/compliance/statement/figures.ts'
-import {createLinkedForm} from '../../duties/linked-form.ts'
+import {createFormSubmitterForLink} from '../../duties/linked-form.ts'
 import {checkAndListRuleResults, setToday} from '../../duties/scenarios.ts'
-import {idFromPath, postAccepted, readPageJson} from '../../support/audit/audit-plans.ts'
+import {idFromPath, postAndAssertAccepted, readPageJson} from '../../support/audit/audit-plans.ts'
 import {approveCharter, enterPastAssessment, setUpAuditUnitForYearlyDuties} from '../../support/audit/yearly-duties.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {recordAndEnforceOrder} from '../../support/personnel/leaving.ts'
@@ -27,39 +27,43 @@ test('a confirmation of independence that names no fiscal year is applied to the
   setToday(deps, '2028-10-05')
   for (const wrong of [{confirmedOn: '2028-10-06'}, {fiscalYear: '2573'}, {fiscalYear: 'x'}])
     t.is((await owner.post(path, {confirmedOn: '', fiscalYear: '', ...wrong})).status, 422)
-  await postAccepted(t, chief, path)
+  await postAndAssertAccepted(t, chief, path)
   t.deepEqual(await statesOf(deps, independence), ['late', 'open', 'due'])
   t.deepEqual(await htmlProblems((await owner.get('/audit/auditors')).text), [])
   const [entry] = (await readPageJson(chief, '/audit/auditors')).units[0].confirmations
-  await createLinkedForm(t, owner, entry.correction).send({confirmedOn: '2028-09-30', fiscalYear: '2571', reason})
+  await createFormSubmitterForLink(t, owner, entry.correction).send({
+    confirmedOn: '2028-09-30',
+    fiscalYear: '2571',
+    reason,
+  })
   t.deepEqual(await statesOf(deps, independence), ['open', 'met', 'due'])
-  await postAccepted(t, chief, entry.mistake, {reason})
+  await postAndAssertAccepted(t, chief, entry.mistake, {reason})
   t.deepEqual(await statesOf(deps, independence), ['open', 'open', 'due'])
 })
 
 test('only the auditor can correct or withdraw their acknowledgement of the code of ethics', async (t) => {
   const {deps, auditor, owner, auditorId, auditorPage} = await setUpAuditUnitForYearlyDuties(t)
   setToday(deps, '2027-10-05')
-  await postAccepted(t, auditor, `${auditorPage}/acknowledgement`)
+  await postAndAssertAccepted(t, auditor, `${auditorPage}/acknowledgement`)
   t.deepEqual(await statesOf(deps, ethics, auditorId), ['late', 'due'])
   t.deepEqual(await htmlProblems((await auditor.client.get(auditorPage)).text), [])
   const [entry] = (await readPageJson(auditor, auditorPage)).acknowledgements
   const corrected = {acknowledgedOn: '2027-09-30', reason}
   for (const path of [entry.correction, entry.mistake]) t.is((await owner.post(path, corrected)).status, 403)
-  await createLinkedForm(t, auditor.client, entry.correction).send(corrected)
+  await createFormSubmitterForLink(t, auditor.client, entry.correction).send(corrected)
   t.deepEqual(await statesOf(deps, ethics, auditorId), ['met', 'due'])
-  await postAccepted(t, auditor, entry.mistake, {reason})
+  await postAndAssertAccepted(t, auditor, entry.mistake, {reason})
   t.deepEqual(await statesOf(deps, ethics, auditorId), ['open', 'due'])
 })
 
 test('a training record, including one from before the upgrade, counts for the year of its date unless another year is entered', async (t) => {
   const {deps, chief, owner, auditorId, auditorPage} = await setUpAuditUnitForYearlyDuties(t)
   setToday(deps, '2027-10-05')
-  await postAccepted(t, chief, `${auditorPage}/trainings`, {topic: 'พัสดุ', heldOn: '2027-10-05', hours: '40'})
+  await postAndAssertAccepted(t, chief, `${auditorPage}/trainings`, {topic: 'พัสดุ', heldOn: '2027-10-05', hours: '40'})
   t.deepEqual(await statesOf(deps, training, auditorId), ['open', 'met'])
   await deps.db.updateTable('auditorTraining').set({fiscalYear: null}).execute()
   t.deepEqual(await statesOf(deps, training, auditorId), ['open', 'met'])
-  await createLinkedForm(t, owner, (await readPageJson(chief, auditorPage)).trainings[0].correction).send({
+  await createFormSubmitterForLink(t, owner, (await readPageJson(chief, auditorPage)).trainings[0].correction).send({
     fiscalYear: '2570',
     reason,
   })
@@ -89,9 +93,9 @@ test('correcting a charter review updates the compliance result and the date of 
   const rule = 'comptroller-general/charter-reviewed-yearly'
   const charter = await approveCharter(t, office)
   setToday(deps, '2028-10-05')
-  await createLinkedForm(t, owner, `${charter}/review`).send({reviewedOn: '2028-10-05', result: 'fit'})
+  await createFormSubmitterForLink(t, owner, `${charter}/review`).send({reviewedOn: '2028-10-05', result: 'fit'})
   t.deepEqual(await statesOf(deps, rule), ['met', 'late', 'due'])
-  await createLinkedForm(t, owner, (await readPageJson(chief, charter)).reviews[0].correction).send({
+  await createFormSubmitterForLink(t, owner, (await readPageJson(chief, charter)).reviews[0].correction).send({
     reviewedOn: '2028-09-05',
     reason,
   })
@@ -102,13 +106,13 @@ test('correcting a charter review updates the compliance result and the date of 
 test('a self-assessment concluded in the following year does not also satisfy that year’s requirement', async (t) => {
   const {deps, chief, owner} = await setUpAuditUnitForYearlyDuties(t)
   const rule = 'internal-auditors/internal-assessment-yearly'
-  const assessment = await postAccepted(t, chief, '/audit/quality/assessments', {year: '2570'})
+  const assessment = await postAndAssertAccepted(t, chief, '/audit/quality/assessments', {year: '2570'})
   await submitAllPracticeScores(t, chief, assessment, '5')
   t.is((await owner.get(`${assessment}/dates`)).status, 409)
   setToday(deps, '2027-10-20')
   await submitAssessmentConclusion(t, chief, assessment)
   t.deepEqual(await statesOf(deps, rule), ['late', 'due'])
-  await createLinkedForm(t, owner, `${assessment}/dates`).send({completedOn: '2027-09-20', reason})
+  await createFormSubmitterForLink(t, owner, `${assessment}/dates`).send({completedOn: '2027-09-20', reason})
   t.deepEqual(await statesOf(deps, rule), ['met', 'due'])
 })
 
@@ -123,26 +127,26 @@ test('an external assessment that was 82 days late is reported as late, even if 
 
 test('an assessment is checked as of its completion date, even if it is recorded late or an assessor is removed afterwards', async (t) => {
   const {deps, chief, owner} = await setUpAuditUnitForYearlyDuties(t)
-  const assessment = await postAccepted(
+  const assessment = await postAndAssertAccepted(
     t,
     chief,
     externalAssessmentsUrl,
     externalAssessmentInput({kind: 'comptroller-general'}),
   )
-  const page = await postAccepted(t, chief, assessorsUrl, assessorInput())
-  await postAccepted(t, chief, `${assessment}/assessors`, assessorAppointmentInput(idFromPath(page)))
-  await createLinkedForm(t, owner, `${page}/edit`).send({workedUntil: '2026-12-31'})
-  await postAccepted(t, chief, `${assessment}/start`)
+  const page = await postAndAssertAccepted(t, chief, assessorsUrl, assessorInput())
+  await postAndAssertAccepted(t, chief, `${assessment}/assessors`, assessorAppointmentInput(idFromPath(page)))
+  await createFormSubmitterForLink(t, owner, `${page}/edit`).send({workedUntil: '2026-12-31'})
+  await postAndAssertAccepted(t, chief, `${assessment}/start`)
   await submitAllPracticeScores(t, chief, assessment, '5')
   setToday(deps, '2027-05-15')
-  await createLinkedForm(t, owner, `${assessment}/conclusion`).send({
+  await createFormSubmitterForLink(t, owner, `${assessment}/conclusion`).send({
     verdict: 'ผ่าน',
     summary: 'ดี',
     completedOn: '2027-01-15',
   })
   t.deepEqual(await statesOf(deps, 'internal-auditors/improvement-plan-after-assessment'), ['met'])
   const part = await deps.db.selectFrom('assessmentAssessor').select('id').executeTakeFirstOrThrow()
-  await createLinkedForm(t, owner, `${assessment}/assessors/${part.id}/end`).send({reason})
+  await createFormSubmitterForLink(t, owner, `${assessment}/assessors/${part.id}/end`).send({reason})
   t.deepEqual(await statesOf(deps, 'internal-auditors/assessors-independent-and-qualified'), ['past'])
 })
 

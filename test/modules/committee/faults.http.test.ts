@@ -3,8 +3,8 @@ import {
   agendaItemInput,
   committeeWithMembers,
   extractErrorText,
-  meetingCalledForToday,
   postAcceptedForm,
+  setUpMeetingForToday,
 } from '../../support/committee/meetings.ts'
 
 test('if the quorum is lost while an agenda item is being discussed, the item can be deferred but not decided', async (t) => {
@@ -13,7 +13,7 @@ test('if the quorum is lost while an agenda item is being discussed, the item ca
     secretary,
     members,
     items: [item = ''],
-  } = await meetingCalledForToday(t, {there: 3})
+  } = await setUpMeetingForToday(t, {there: 3})
   await postAcceptedForm(t, secretary, `${meeting}/opening`)
   await postAcceptedForm(t, secretary, `${item}/opening`)
   await postAcceptedForm(t, secretary, `${item}/discussion`, {discussion: 'อภิปรายไปแล้ว', version: '2'})
@@ -32,7 +32,7 @@ test('when a vote is recorded twice at once, one request succeeds and the other 
     meeting,
     secretary,
     items: [item = ''],
-  } = await meetingCalledForToday(t)
+  } = await setUpMeetingForToday(t)
   await postAcceptedForm(t, secretary, `${meeting}/opening`)
   await postAcceptedForm(t, secretary, `${item}/opening`)
   const before = (await secretary.getJson(`${meeting}/room`)).json()
@@ -50,7 +50,7 @@ test('when a vote is recorded twice at once, one request succeeds and the other 
 })
 
 test('a member’s arrival is rejected until their substitute has left', async (t) => {
-  const {meeting, secretary, members} = await meetingCalledForToday(t, {kind: 'working-group', items: [], there: 0})
+  const {meeting, secretary, members} = await setUpMeetingForToday(t, {kind: 'working-group', items: [], there: 0})
   const memberId = members[1]?.id ?? ''
   await postAcceptedForm(t, secretary, `${meeting}/substitutes`, {memberId, substitute: 'นายแทน ขยัน'})
   const himself = await secretary.post(`${meeting}/arrivals`, {memberId})

@@ -3,8 +3,8 @@ import type {Client} from '../../support/app.ts'
 import {
   agendaItemInput,
   committeeWithMembers,
-  meetingCalledForToday,
   postAcceptedForm,
+  setUpMeetingForToday,
 } from '../../support/committee/meetings.ts'
 
 type Change = {label: string; before: string | null; after: string | null}
@@ -34,7 +34,7 @@ test('a meeting’s history lists every changed field with readable labels and v
 })
 
 test('an item’s history shows its parties to the secretary but not to members', async (t) => {
-  const {secretary, members, items} = await meetingCalledForToday(t)
+  const {secretary, members, items} = await setUpMeetingForToday(t)
   const [item = ''] = items
   const changed = agendaItemInput({secrecy: 'secret', parties: 'นายคนนอก ไกลบ้าน', version: '1'})
   await postAcceptedForm(t, secretary, `${item}/edit`, changed)
@@ -45,7 +45,7 @@ test('an item’s history shows its parties to the secretary but not to members'
 })
 
 test('a resolution’s history shows the vote and what a correction changed', async (t) => {
-  const {deps, secretary, meeting, items} = await meetingCalledForToday(t)
+  const {deps, secretary, meeting, items} = await setUpMeetingForToday(t)
   const [item = ''] = items
   await postAcceptedForm(t, secretary, `${meeting}/opening`)
   await postAcceptedForm(t, secretary, `${item}/opening`)
@@ -71,7 +71,7 @@ test('a resolution’s history shows the vote and what a correction changed', as
 })
 
 test('the history of minutes shows the text that was entered', async (t) => {
-  const {deps, secretary, meeting} = await meetingCalledForToday(t)
+  const {deps, secretary, meeting} = await setUpMeetingForToday(t)
   await postAcceptedForm(t, secretary, `${meeting}/opening`)
   await postAcceptedForm(t, secretary, `${meeting}/ending`)
   await postAcceptedForm(t, secretary, `${meeting}/minutes`)

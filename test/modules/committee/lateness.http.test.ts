@@ -1,5 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
-import {createLinkedForm} from '../../duties/linked-form.ts'
+import {createFormSubmitterForLink} from '../../duties/linked-form.ts'
 import {checkAndListRuleResults} from '../../duties/scenarios.ts'
 import {setUpEmptyCommittee} from '../../support/committee/appointments.ts'
 import {setUpMeetingWithManualClock} from '../../support/committee/meeting-room.ts'
@@ -11,7 +11,10 @@ test('dissolving a committee keeps the breach for a seat that was not filled in 
   const states = async () =>
     (await checkAndListRuleResults(office, 'civil-service/vacancy-filled-in-30-days')).map(({state}) => state).sort()
   t.deepEqual(await states(), ['due', 'open'])
-  await createLinkedForm(t, office.owner, `${office.path}/closure`).send({closedOn: '2027-01-15', reason: 'หมดภารกิจ'})
+  await createFormSubmitterForLink(t, office.owner, `${office.path}/closure`).send({
+    closedOn: '2027-01-15',
+    reason: 'หมดภารกิจ',
+  })
   t.deepEqual(await states(), ['not-applicable', 'past'])
 })
 
@@ -22,7 +25,7 @@ test('the deadline for appointing a successor is checked against the successor�
   t.like(await results(), [{state: 'open'}])
   const successor = await office.appoint('elected', {fromDay: '2026-12-01'})
   t.like(await results(), [{state: 'late'}])
-  await createLinkedForm(t, office.owner, `${successor}/change`).send({fromDay: '2026-11-01'})
+  await createFormSubmitterForLink(t, office.owner, `${successor}/change`).send({fromDay: '2026-11-01'})
   t.like(await results(), [{state: 'met'}])
 })
 
@@ -37,7 +40,7 @@ async function minutesAfterDeadline(t: ExecutionContext, {there = 6, typedOn = '
   async function expectState(state: string) {
     const [result] = await checkAndListRuleResults(office, 'prime-minister/minutes-form-11', {full: true})
     t.is<unknown, string>(result?.state, state)
-    return createLinkedForm(t, secretary, (await office.read(`/compliance/results/${result?.id}`)).mend?.href)
+    return createFormSubmitterForLink(t, secretary, (await office.read(`/compliance/results/${result?.id}`)).mend?.href)
   }
   return {...office, expectState}
 }

@@ -1,10 +1,10 @@
 import test from 'ava'
-import {agendaItemInput, meetingCalledForToday, postAcceptedForm} from '../../support/committee/meetings.ts'
+import {agendaItemInput, postAcceptedForm, setUpMeetingForToday} from '../../support/committee/meetings.ts'
 
 const sheetOf = (html: string) => /<main[\s\S]*<\/main>/.exec(html)?.[0] ?? ''
 
 test('a sent invitation keeps the committee’s name at that time, and a postponement creates a new version', async (t) => {
-  const {deps, secretary, meeting} = await meetingCalledForToday(t, {
+  const {deps, secretary, meeting} = await setUpMeetingForToday(t, {
     there: 0,
     items: [agendaItemInput({secrecy: 'secret'})],
   })
@@ -30,7 +30,7 @@ test('a sent invitation keeps the committee’s name at that time, and a postpon
 
 test('the printed agenda reveals nothing of a secret item, whose documents are issued as numbered copies', async (t) => {
   const secret = agendaItemInput({title: 'สอบสวนนายปิติ', background: 'ถูกกล่าวหาว่าทุจริต', secrecy: 'secret'})
-  const {secretary, members, meeting, items} = await meetingCalledForToday(t, {
+  const {secretary, members, meeting, items} = await setUpMeetingForToday(t, {
     there: 0,
     items: [secret, agendaItemInput()],
   })
@@ -52,7 +52,7 @@ test('the printed agenda reveals nothing of a secret item, whose documents are i
 })
 
 test('sent minutes keep their attendance list when member records change afterwards', async (t) => {
-  const {deps, secretary, members, meeting, items} = await meetingCalledForToday(t)
+  const {deps, secretary, members, meeting, items} = await setUpMeetingForToday(t)
   const [item = ''] = items
   const dissenter = members[2]
   await postAcceptedForm(t, secretary, `${meeting}/opening`)

@@ -1,10 +1,10 @@
 import test from 'ava'
 import {runComplianceCheck} from '#modules/compliance'
 import {approveMinutesWithCorrections} from '../../support/committee/meeting-room.ts'
-import {agendaItemInput, meetingCalledForToday, postAcceptedForm} from '../../support/committee/meetings.ts'
+import {agendaItemInput, postAcceptedForm, setUpMeetingForToday} from '../../support/committee/meetings.ts'
 import {quick} from '../../support/marks.ts'
 import {listBrokenPages} from '../../support/page-faults.ts'
-import {person} from '../../support/people.ts'
+import {createTestPerson} from '../../support/people.ts'
 import {disablePermissionReplay} from '../../support/replay.ts'
 
 /** All pages and files on which an agenda item could leave a trace. */
@@ -38,7 +38,7 @@ quick(test)(
       secretary,
       members,
       items: [item = ''],
-    } = await meetingCalledForToday(t, {
+    } = await setUpMeetingForToday(t, {
       items: [agendaItemInput({title: secret, parties: 'นายปิติ ยินดี'})],
     })
     await postAcceptedForm(t, secretary, `${meeting}/opening`)
@@ -66,7 +66,7 @@ quick(test)(
 
 test('the projector and the shared agenda hide items that are secret or have a recusal, whoever is signed in', async (t) => {
   const hidden = {title: 'ห้ามเผยชื่อ', background: 'ห้ามเผยที่มา', proposal: 'ห้ามเผยข้อเสนอ'}
-  const {deps, meeting, secretary, members, items} = await meetingCalledForToday(t, {
+  const {deps, meeting, secretary, members, items} = await setUpMeetingForToday(t, {
     items: [
       agendaItemInput({...hidden, secrecy: 'secret'}),
       agendaItemInput({...hidden, parties: 'ปิติ ยินดี'}),
@@ -106,7 +106,7 @@ test('the projector and the shared agenda hide items that are secret or have a r
 })
 
 test('the meeting room page shows a secret item’s title only while that item is under discussion', async (t) => {
-  const {meeting, secretary, items} = await meetingCalledForToday(t, {
+  const {meeting, secretary, items} = await setUpMeetingForToday(t, {
     items: [agendaItemInput({title: 'ห้ามเผย', secrecy: 'secret'})],
   })
   const named = []
@@ -125,7 +125,7 @@ test('a renewed term does not lift a member’s recusal, on the original item or
     secretary,
     members,
     items: [item = ''],
-  } = await meetingCalledForToday(t)
+  } = await setUpMeetingForToday(t)
   const concerned = members[3]
   await postAcceptedForm(t, secretary, `${item}/recusals`, {
     memberId: concerned?.id ?? '',
@@ -160,7 +160,7 @@ test('a member recused from a carried-over item also loses access to it in the e
     secretary,
     members,
     items: [item = ''],
-  } = await meetingCalledForToday(t)
+  } = await setUpMeetingForToday(t)
   await postAcceptedForm(t, secretary, `${meeting}/opening`)
   await postAcceptedForm(t, secretary, `${meeting}/ending`)
   const plan = {committeeId, heldOn: '26/2/2570', startsAt: '09:30', place: 'ที่เดิม'}
@@ -175,14 +175,16 @@ test('a member recused from a carried-over item also loses access to it in the e
 })
 
 test('a secretary who is a party to an item cannot see it, and another secretary or the chair manages it', async (t) => {
-  const {deps, unitId, meeting, secretary, members, items} = await meetingCalledForToday(t)
+  const {deps, unitId, meeting, secretary, members, items} = await setUpMeetingForToday(t)
   disablePermissionReplay(deps)
   const name = 'ให้เลขานุการไปช่วยราชการ'
   const sent = await secretary.post(`${meeting}/items`, agendaItemInput({title: name, parties: 'เลขา ถนัดจด'}))
   t.is(sent.location, meeting)
   const [, text = ''] = /mukda_said=([\w-]+)/.exec(sent.headers.getSetCookie().join()) ?? []
   t.is(JSON.parse(Buffer.from(text, 'base64url').toString()).key, 'agenda.said.concernsYou')
-  const other = secretary.as((await person(deps, {roles: ['committee-secretary'], unitId, name: 'นายช่วย งานดี'})).cookie)
+  const other = secretary.as(
+    (await createTestPerson(deps, {roles: ['committee-secretary'], unitId, name: 'นายช่วย งานดี'})).cookie,
+  )
   const item = (await other.getJson(meeting)).json().agenda[3].items[1].href
   t.regex((await other.get(item)).text, /นางเลขา ถนัดจด เป็นเลขานุการที่มีส่วนได้เสียในเรื่องนี้/)
   for (const path of [meeting, `${meeting}/room`, `${meeting}/print`, '/trail', '/resolutions'])
@@ -219,7 +221,7 @@ test('a secretary who is a party to an item cannot see it, and another secretary
 })
 
 test('a chair who managed an item in place of the secretary loses that permission once the minutes are confirmed', async (t) => {
-  const {deps, committeeId, meeting, secretary, members} = await meetingCalledForToday(t)
+  const {deps, committeeId, meeting, secretary, members} = await setUpMeetingForToday(t)
   disablePermissionReplay(deps)
   const [chair] = members
   if (!chair) return t.fail()

@@ -1,42 +1,42 @@
 import test from 'ava'
 import {newId} from '#lib'
-import {meetingCalledForToday, postAcceptedForm} from '../../support/committee/meetings.ts'
+import {postAcceptedForm, setUpMeetingForToday} from '../../support/committee/meetings.ts'
 import {subcommitteeOffice} from '../../support/committee/subcommittee.ts'
 import {sampleFileBytes} from '../../support/services/files.ts'
-import {addedSentence, addSentenceViaWordingEditor} from '../../support/services/form-wording.ts'
+import {addedWordingSentencePattern, addSentenceViaWordingEditor} from '../../support/services/form-wording.ts'
 import {printedText} from '../../support/services/wording.ts'
 
 const scan = {field: 'scan', name: 'signed.pdf', bytes: sampleFileBytes.pdf}
 const extractOf = (item: string) => `${item.replace('/items', '/minutes/items')}/extract`
 
 test('an invitation and a postponement are reworded and printed before they get their number and scan', async (t) => {
-  const {secretary, members, committeeId} = await meetingCalledForToday(t, {there: 0, items: []})
+  const {secretary, members, committeeId} = await setUpMeetingForToday(t, {there: 0, items: []})
   const member = members[0]!.client
   const when = {heldOn: '25/1/2570', startsAt: '09:30', place: 'ห้องประชุม'}
   const meeting = await postAcceptedForm(t, secretary, '/meetings', {committeeId, ...when})
   const letter = `${meeting}/invitation`
   const editor = await addSentenceViaWordingEditor(t, `${meeting}/notice`, secretary, member)
-  t.regex(await printedText(secretary, letter), addedSentence)
+  t.regex(await printedText(secretary, letter), addedWordingSentencePattern)
   await secretary.upload(`${meeting}/notice`, {letter: 'มห 77', sentOn: '14/1/2570', version: '1'}, scan)
-  t.regex(await printedText(secretary, letter), addedSentence)
+  t.regex(await printedText(secretary, letter), addedWordingSentencePattern)
   t.is((await secretary.get(`${letter}?as=scan`)).status, 200)
   t.is((await secretary.get(editor)).status, 409)
 
   const moved = {...when, heldOn: '17/1/2570', reason: 'เนื่องจากประธานติดราชการ', sentOn: '14/1/2570', version: '2'}
   await postAcceptedForm(t, secretary, `${meeting}/postponement`, moved)
   t.regex(await printedText(secretary, letter), /นั้น เนื่องจากประธาน/)
-  t.notRegex(await printedText(secretary, letter), addedSentence)
+  t.notRegex(await printedText(secretary, letter), addedWordingSentencePattern)
   await addSentenceViaWordingEditor(t, letter, secretary, member)
   const number = (signedOn: string) =>
     secretary.post(editor.replace('wording', 'originals/3'), {letter: 'มห 78', signedOn, version: '0'})
   t.is((await number('15/1/2570')).status, 422, 'a late letter needs a reason')
   t.is((await number('14/1/2570')).status, 303)
-  for (const expected of [/มห 78/, addedSentence]) t.regex(await printedText(secretary, letter), expected)
+  for (const expected of [/มห 78/, addedWordingSentencePattern]) t.regex(await printedText(secretary, letter), expected)
   t.is((await secretary.get(editor)).status, 409)
 })
 
 test('a reworded letter about a resolution is archived, and a blank in the resolution prevents certification', async (t) => {
-  const {deps, secretary, members, meeting, items} = await meetingCalledForToday(t)
+  const {deps, secretary, members, meeting, items} = await setUpMeetingForToday(t)
   const [item = ''] = items
   await postAcceptedForm(t, secretary, `${meeting}/opening`)
   await postAcceptedForm(t, secretary, `${item}/opening`)
@@ -53,7 +53,7 @@ test('a reworded letter about a resolution is archived, and a blank in the resol
   const letter = `/resolutions/${resolution.id}/letters/${id}`
   await addSentenceViaWordingEditor(t, letter, secretary, members[0]!.client)
   await secretary.upload(letter, {...input, letter: 'มห 79', sentOn: '15/1/2570', version: '1'}, scan)
-  t.regex(await printedText(secretary, `${letter}/print`), addedSentence)
+  t.regex(await printedText(secretary, `${letter}/print`), addedWordingSentencePattern)
   t.is((await secretary.get(`${letter}/print?as=scan`)).status, 200)
 
   await postAcceptedForm(t, secretary, `${meeting}/ending`)

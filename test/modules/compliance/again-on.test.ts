@@ -9,12 +9,17 @@ import {
   type OfficeParameter,
 } from '#core/rules/engine'
 import {readCatalogue} from '#core/rules/engine/catalogue.ts'
-import {serializeGrounds} from '#modules/compliance/grounds.ts'
-import {nextEventDate, nextRecheckDate, recheckDaily, snapshotFacts} from '#modules/compliance/recheck-date.ts'
-import {addDays, type Day, daysBetween, fiscalYearEnd, fiscalYearOf, shippedCalendar} from '#thai'
+import {serialiseRuleResultGrounds} from '#modules/compliance/grounds.ts'
+import {
+  dailyRecheckSentinelDate,
+  nextEventDate,
+  nextRecheckDate,
+  snapshotFacts,
+} from '#modules/compliance/recheck-date.ts'
+import {addDays, buildDefaultHolidayCalendar, type Day, daysBetween, fiscalYearEnd, fiscalYearOf} from '#thai'
 import {allRuleSubjects} from '../../support/compliance/subjects.ts'
 
-const calendar = shippedCalendar()
+const calendar = buildDefaultHolidayCalendar()
 const asOf = '2026-11-15'
 const near = fc.integer({min: -40, max: 40}).map((days) => addDays(asOf, days))
 const perhaps = <T>(value: fc.Arbitrary<T>) => fc.oneof(value, fc.constant(null), fc.constant(undefined))
@@ -147,7 +152,7 @@ function stored(rule: Rule, input: Facts, day: Day, own: OfficeParameter[]): str
   if (!standing) throw new Error('facts that cannot be')
   const evaluation = evaluateCompiledRule(rule, listRulePeriods(rule, own), standing)
   const {outcome, dueOn, nextOn, fingerprint} = evaluation
-  return JSON.stringify([outcome, dueOn, nextOn, fingerprint, serializeGrounds(rule, evaluation)])
+  return JSON.stringify([outcome, dueOn, nextOn, fingerprint, serialiseRuleResultGrounds(rule, evaluation)])
 }
 
 /** Lists the rules whose result changes before its recheck date. */
@@ -156,7 +161,7 @@ function early(catalogue: Catalogue, input: Facts, on: Day, own: OfficeParameter
     const standing = snapshotFacts(rule.subject, input, on, calendar)
     if (!standing) throw new Error('facts that cannot be')
     const again = nextRecheckDate(listRulePeriods(rule, own), standing, nextEventDate(rule.subject, standing))
-    if (again === recheckDaily) return []
+    if (again === dailyRecheckSentinelDate) return []
     const today = stored(rule, input, on, own)
     const days = Array.from({length: Math.max(0, daysBetween(on, again ?? addDays(on, 120)))}, (_, at) =>
       addDays(on, at),
@@ -228,7 +233,7 @@ test('a result does not change before its recheck date, for every rule about off
 test('a rule with a value computed from the check date is rechecked every day', (t) => {
   const rule = errands.rules.get('interior/day-within-a-term') as Rule
   const standing = snapshotFacts(errand, {begunOn: '2026-11-01'}, asOf, calendar)
-  t.is(standing && nextRecheckDate(listRulePeriods(rule, []), standing, null), recheckDaily)
+  t.is(standing && nextRecheckDate(listRulePeriods(rule, []), standing, null), dailyRecheckSentinelDate)
 })
 
 test('a result that cannot change over time has no recheck date', (t) => {

@@ -1,6 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
 import {addDays} from '#thai'
-import {createLinkedForm} from '../../duties/linked-form.ts'
+import {createFormSubmitterForLink} from '../../duties/linked-form.ts'
 import {rows as centre} from '../../duties/rows/centre.ts'
 import {rows as findings} from '../../duties/rows/findings.ts'
 import {checkAndListRuleResults, setToday} from '../../duties/scenarios.ts'
@@ -26,7 +26,8 @@ async function skippedRounds(t: ExecutionContext, {rule, days}: typeof delay) {
     deadline,
     link,
     states: async () => (await checkAndListRuleResults(duty, rule)).map(({state}) => state).join(' '),
-    answer: async (round: number, day: string) => duty.perform(day, createLinkedForm(t, duty.owner, await link(round))),
+    answer: async (round: number, day: string) =>
+      duty.perform(day, createFormSubmitterForLink(t, duty.owner, await link(round))),
   }
 }
 

@@ -6,7 +6,7 @@ import {loadBuiltInRuleCatalogue} from '#modules/compliance/catalogue.ts'
 import {collectTasks} from '#services/tasks'
 import {serve, testDeps} from '../../support/app.ts'
 import {quick} from '../../support/marks.ts'
-import {person} from '../../support/people.ts'
+import {createTestPerson} from '../../support/people.ts'
 import {insertCompliantOfficial, insertProvinceOrAgency} from './support.ts'
 
 test('a record’s page shows its compliance results, with those that need action first', async (t) => {
@@ -14,7 +14,7 @@ test('a record’s page shows its compliance results, with those that need actio
   const unit = await insertProvinceOrAgency(deps, 'จังหวัดมุกดาหาร')
   const id = await insertCompliantOfficial(deps, unit, {absentSince: '2026-12-01', absenceExcused: 0})
   await runComplianceCheck(deps, {full: true})
-  const hr = await person(deps, {roles: ['hr-head'], unitId: unit})
+  const hr = await createTestPerson(deps, {roles: ['hr-head'], unitId: unit})
   const [panel] = (await compliance.panels?.(deps, hr.caller, {subject: 'Official', id}, 'th')) ?? []
   const model = panel?.model as {lines: {outcome: string; said: string; href: string}[]; open: number; others: number}
   t.deepEqual(
@@ -34,7 +34,7 @@ test('the compliance panel is hidden from a user who may not read the record', a
   const unit = await insertProvinceOrAgency(deps, 'จังหวัดมุกดาหาร')
   const id = await insertCompliantOfficial(deps, unit)
   await runComplianceCheck(deps, {full: true})
-  const other = await person(deps, {roles: ['administrator'], unitId: unit})
+  const other = await createTestPerson(deps, {roles: ['administrator'], unitId: unit})
   t.deepEqual(await compliance.panels?.(deps, other.caller, {subject: 'Official', id}, 'th'), [])
 })
 
@@ -46,8 +46,8 @@ test('the Today page counts only the breaches within the user’s scope', async 
   for (const unit of [here, there, there])
     await insertCompliantOfficial(deps, unit, {absentSince: '2026-12-01', absenceExcused: 0})
   await runComplianceCheck(deps, {full: true})
-  const counts = async (roles: Parameters<typeof person>[1]) =>
-    (await collectTasks(deps, (await person(deps, roles)).caller, {modules: [compliance]})).flatMap(
+  const counts = async (roles: Parameters<typeof createTestPerson>[1]) =>
+    (await collectTasks(deps, (await createTestPerson(deps, roles)).caller, {modules: [compliance]})).flatMap(
       ({count}) => count ?? [],
     )
   t.deepEqual(await counts({roles: ['hr-head'], unitId: province}), [3])
@@ -61,8 +61,8 @@ test('the menu links to compliance only for users who may see other people’s r
   const unit = await insertProvinceOrAgency(deps, 'จังหวัดมุกดาหาร')
   const official = await insertCompliantOfficial(deps, unit)
   const client = await serve(t, deps)
-  const shows = async (who: Parameters<typeof person>[1]) =>
-    (await client.as((await person(deps, who)).cookie).get('/compliance')).text.includes(
+  const shows = async (who: Parameters<typeof createTestPerson>[1]) =>
+    (await client.as((await createTestPerson(deps, who)).cookie).get('/compliance')).text.includes(
       'class="rail-link" href="/compliance"',
     )
   t.true(await shows({roles: ['hr-head'], unitId: unit}))

@@ -2,10 +2,10 @@ import test, {type ExecutionContext} from 'ava'
 import {translator} from '#core'
 import {orNotFound} from '#lib'
 import {findFormToFixEngagementBreach} from '#modules/audit/fieldwork/engagement/resolving-forms.ts'
-import {makeForecast} from '#modules/compliance/forecast/make-forecast.ts'
+import {ensureBreachForecastStored} from '#modules/compliance/forecast/make-forecast.ts'
 import {findResultRemedy} from '#modules/compliance/resolving-form.ts'
 import {buildResultViewContext} from '#modules/compliance/result-view.ts'
-import {assertOpensForm, createLinkedForm} from '../../duties/linked-form.ts'
+import {assertOpensForm, createFormSubmitterForLink} from '../../duties/linked-form.ts'
 import type {RuleTestRows} from '../../duties/row.ts'
 import {rows as centre} from '../../duties/rows/centre.ts'
 import {rows as findings} from '../../duties/rows/findings.ts'
@@ -13,7 +13,7 @@ import {rows as gifts} from '../../duties/rows/gifts.ts'
 import {rows as meetings} from '../../duties/rows/meetings.ts'
 import {checkAndListRuleResults, setToday} from '../../duties/scenarios.ts'
 import {pageText} from '../../support/audit/audit-figures.ts'
-import {idFromPath, postAccepted} from '../../support/audit/audit-plans.ts'
+import {idFromPath, postAndAssertAccepted} from '../../support/audit/audit-plans.ts'
 import {setUpAuditInFieldwork} from '../../support/audit/findings.ts'
 
 /**
@@ -28,7 +28,7 @@ async function arrangeDuty(t: ExecutionContext, {deadlines}: RuleTestRows, name:
   const id = (await check()).find(({dueOn}) => dueOn === duty.dueOn)?.id
   const readResult = async () => (await duty.owner.getJson(`/compliance/results/${id}`)).json()
   const {mend, record} = await readResult()
-  return {...duty, check, readResult, record, form: createLinkedForm(t, duty.owner, mend.href)}
+  return {...duty, check, readResult, record, form: createFormSubmitterForLink(t, duty.owner, mend.href)}
 }
 
 test('reminding an agency twice in one reminder period does not fulfil the reminder that is due in the next period', async (t) => {
@@ -57,7 +57,7 @@ test('changing the completion date of confirmed minutes records a reason and rej
   const path = `${record.href}/minutes/completion`
   const version = String((await owner.getJson(path)).json().form.version)
   t.regex((await owner.post(path, {completedOn: '2027-04-01', version})).text, /โปรดระบุวันเดียวกันหรือก่อนหน้านั้น/)
-  await createLinkedForm(t, owner, path).send({completedOn: dueOn, reason: 'ตามสมุดส่งหนังสือ'})
+  await createFormSubmitterForLink(t, owner, path).send({completedOn: dueOn, reason: 'ตามสมุดส่งหนังสือ'})
   t.regex(await pageText(owner, `${record.href}/minutes`), /ตามสมุดส่งหนังสือ/)
 })
 
@@ -71,7 +71,7 @@ test('a skipped progress report on a State Audit Office demand is shown on the d
   const {heading} = (await owner.getJson(`/compliance/results/${(await check())[1]?.id}`)).json()
   setToday(deps, '2027-07-20')
   await check()
-  await makeForecast(deps)
+  await ensureBreachForecastStored(deps)
   for (const path of ['/compliance/look-back?day=2027-06-01&view=known-then', '/compliance/forecast'])
     t.true((await pageText(owner, path)).includes(heading), path)
 })
@@ -94,7 +94,7 @@ test('the breach of an electronic meeting names the missing controls only', asyn
 
 test('compliance results for an unreviewed working paper and for a referral to the governor link to the forms that fix them, even without an occurrence key', async (t) => {
   const {deps, chief, address} = await setUpAuditInFieldwork(t)
-  await createLinkedForm(t, chief.client, `${address}/papers/new`).send({
+  await createFormSubmitterForLink(t, chief.client, `${address}/papers/new`).send({
     title: 'ตรวจใบสำคัญ',
     purpose: 'ตรวจความครบถ้วน',
   })
@@ -111,7 +111,7 @@ test('compliance results for an unreviewed working paper and for a referral to t
 
 test('a breach of an office-defined rule links to the record’s page if the module has no form that fixes the breach', async (t) => {
   const {deps, chief, address} = await setUpAuditInFieldwork(t)
-  await postAccepted(t, chief, `${address}/referrals/new`, {
+  await postAndAssertAccepted(t, chief, `${address}/referrals/new`, {
     kind: 'obstruction',
     arisesOn: '15/1/2570',
     particulars: 'ไม่ให้เอกสาร',

@@ -3,13 +3,13 @@ import {cached} from '#core'
 import {writeExample} from '#example'
 import {demoPeople} from '#example/people.ts'
 import {runComplianceCheck} from '#modules/compliance'
-import {makeForecast} from '#modules/compliance/forecast/make-forecast.ts'
+import {ensureBreachForecastStored} from '#modules/compliance/forecast/make-forecast.ts'
 import type {ResultCount} from '#modules/compliance/result.ts'
 import {countVisibleResults, resultCounts} from '#modules/compliance/result-counts.store.ts'
 import {buildVisibleResultsCondition} from '#modules/compliance/visible-results.store.ts'
 import {loadActorByUsername} from '#services/accounts'
 import {testDeps} from '../../support/app.ts'
-import {seeded} from '../../support/example.ts'
+import {createSeededTestDeps} from '../../support/example.ts'
 import {changeOfficial, depsWithToday, insertCompliantOfficial, insertProvinceOrAgency} from './support.ts'
 
 test('a check that changes no result does not invalidate the cached results and forecast', async (t) => {
@@ -19,7 +19,7 @@ test('a check that changes no result does not invalidate the cached results and 
     absenceExcused: 0,
   })
   await runComplianceCheck(deps)
-  await makeForecast(deps, null, {})
+  await ensureBreachForecastStored(deps, null, {})
   const read = cached(async (db) => ({
     results: await db.selectFrom('ruleResult').selectAll().execute(),
     forecast: await db.selectFrom('ruleForecast').selectAll().where('subjectId', '=', id).execute(),
@@ -34,7 +34,7 @@ test('a check that changes no result does not invalidate the cached results and 
 })
 
 test('the shared cached counts match the results that each user may list', async (t) => {
-  const deps = await seeded(t, writeExample)
+  const deps = await createSeededTestDeps(t, writeExample)
   const {db} = deps
   function added(counts: readonly ResultCount[]) {
     const sums: Record<string, number> = {}

@@ -6,7 +6,7 @@ import {compliance, loadBuiltInRuleCatalogue, runComplianceCheck} from '#modules
 import {runJobs} from '#services/jobs'
 import {addDays} from '#thai'
 import {testDeps} from '../../support/app.ts'
-import {onBoth, propertyRunCount} from '../../support/database.ts'
+import {getPropertyTestRunCount, onBoth} from '../../support/database.ts'
 import {
   changeOfficial,
   depsWithoutRule,
@@ -300,7 +300,7 @@ test('an incremental check matches a full check after any sequence of changes an
         t.is(changed, 0, `what a full check found beside on ${today}`)
       }
     }),
-    {numRuns: propertyRunCount(25)},
+    {numRuns: getPropertyTestRunCount(25)},
   )
 })
 

@@ -1,7 +1,11 @@
 import test, {type ExecutionContext} from 'ava'
 import {runComplianceCheck} from '#modules/compliance'
-import {readOfficeFigures, readSecretTallies, requireComplianceYear} from '#modules/compliance/statement/figures.ts'
-import {countTallies} from '#modules/compliance/statement/statement.ts'
+import {
+  countSecretResultsByRecord,
+  readOfficeFigures,
+  requireComplianceYear,
+} from '#modules/compliance/statement/figures.ts'
+import {sumResultsByStatementColumn} from '#modules/compliance/statement/statement.ts'
 import {serve} from '../../support/app.ts'
 import {submitWithScan} from '../../support/audit/audit-paper.ts'
 import {extractErrorText} from '../../support/committee/meetings.ts'
@@ -31,7 +35,7 @@ async function overdueAtYearEnd(t: ExecutionContext) {
     .executeTakeFirstOrThrow()
   async function countsIn(year: number) {
     const {tallies} = await readOfficeFigures(depsWithToday(deps, '2027-10-05'), deps.db, year)
-    return countTallies(tallies.filter((tally) => tally.ruleId === ruleId && !tally.isOlder))
+    return sumResultsByStatementColumn(tallies.filter((tally) => tally.ruleId === ruleId && !tally.isOlder))
   }
   const answerOn = (answeredOn: string) =>
     saveOn('2027-10-05', `${request}/answer`, {state: 'granted', answer: 'ให้ดู', answeredOn})
@@ -80,7 +84,11 @@ for (const [openedOn, status] of [
     const october = depsWithToday(deps, '2027-10-12')
     await changeOfficial(october, absent, {disciplinaryCaseOpenedOn: openedOn})
     await runComplianceCheck(october)
-    const groups = await readSecretTallies(october, deps.db, await requireComplianceYear(october, deps.db, 2570))
+    const groups = await countSecretResultsByRecord(
+      october,
+      deps.db,
+      await requireComplianceYear(october, deps.db, 2570),
+    )
     t.deepEqual(
       groups.flatMap(({tally}) => (tally.ruleId === absenceRuleId ? tally.status : [])),
       [status],

@@ -1,7 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import {calculateBreachForecast} from '#modules/compliance'
 import {up} from '../../../migrations/0172-duty-occurrences.ts'
-import {createLinkedForm} from '../../duties/linked-form.ts'
+import {createFormSubmitterForLink} from '../../duties/linked-form.ts'
 import {checkAndListRuleResults, setToday} from '../../duties/scenarios.ts'
 import {setUpAuditedAgency} from '../../support/audit/follow-up.ts'
 import {onBoth} from '../../support/database.ts'
@@ -19,9 +19,15 @@ async function neglectedFinding(t: ExecutionContext) {
     ...{deps, chief, governor, results, first, second},
     read: async (path: string) => (await chief.client.getJson(path)).json(),
     followUp: (onDay: string) =>
-      createLinkedForm(t, chief.client, `/audit/findings/${id}/follow-ups`).send({onDay, words: 'โทรศัพท์ติดตาม'}),
+      createFormSubmitterForLink(t, chief.client, `/audit/findings/${id}/follow-ups`).send({
+        onDay,
+        words: 'โทรศัพท์ติดตาม',
+      }),
     assignFirst: () =>
-      createLinkedForm(t, chief.client, `${first}/assignment`).send({assigneeId: chief.accountId, dueOn: '2027-06-30'}),
+      createFormSubmitterForLink(t, chief.client, `${first}/assignment`).send({
+        assigneeId: chief.accountId,
+        dueOn: '2027-06-30',
+      }),
   }
 }
 

@@ -2,7 +2,7 @@ import type {ExecutionContext} from 'ava'
 import {runJobs} from '#services/jobs'
 import {serve, testDeps} from '../../support/app.ts'
 import {extractErrorText} from '../../support/committee/meetings.ts'
-import {person} from '../../support/people.ts'
+import {createTestPerson} from '../../support/people.ts'
 import {sendWithScan} from '../../support/performance/paper-rounds.ts'
 import {prefilledValues} from '../../support/personnel/official-form.ts'
 import {insertCompliantOfficial, insertProvinceOrAgency} from './support.ts'
@@ -24,8 +24,8 @@ export async function setUpComplianceOffice(t: ExecutionContext) {
     absenceExcused: 0,
   })
   const nobody = await serve(t, deps)
-  const as = async (who: Parameters<typeof person>[1]) =>
-    nobody.as((await person(deps, {unitId: province, ...who})).cookie)
+  const as = async (who: Parameters<typeof createTestPerson>[1]) =>
+    nobody.as((await createTestPerson(deps, {unitId: province, ...who})).cookie)
   const hr = await as({roles: ['hr-head']})
   const governor = await as({roles: ['governor']})
   const model = async (path: string, by = hr) => (await by.getJson(path)).json()

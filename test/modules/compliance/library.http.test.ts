@@ -1,6 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
 import {fixedDateClock} from '#lib'
-import {lawNumbers, loadRuleDeadlines, runComplianceCheck} from '#modules/compliance'
+import {loadRuleDeadlines, loadRuleParametersAndEvaluator, runComplianceCheck} from '#modules/compliance'
 import {ruleCatalogueOnDate} from '#modules/compliance/catalogue.ts'
 import {runJobs} from '#services/jobs'
 import {htmlProblems} from '../../support/html.ts'
@@ -150,7 +150,7 @@ test('a parameter confirmed from a legal text replaces the office-defined value 
 test('explanations do not print 0 for a disabled minimum or for a resolution passed without a vote', async (t) => {
   const {deps, model} = await setUpComplianceOffice(t)
   t.notRegex((await model('/compliance/rules/civil-service/employee-rise')).versions[0].sentence, / 0 /)
-  const {judge} = await lawNumbers(deps, 'administrative-procedure/resolution-majority')
+  const {judge} = await loadRuleParametersAndEvaluator(deps, 'administrative-procedure/resolution-majority')
   const assent = {entitled: 7, present: 4, votesFor: 0, votesAgainst: 0, castingVote: null, carried: true}
   t.regex(judge(assent, 'th').sentence, /ไม่มีผู้คัดค้าน/)
   t.regex(judge({...assent, present: 2}, 'th').sentence, /ไม่มีผู้คัดค้าน แต่ไม่ครบองค์ประชุม/)

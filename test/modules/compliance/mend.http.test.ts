@@ -3,7 +3,7 @@ import {runComplianceCheck} from '#modules/compliance'
 import {actionableOutcomes} from '#modules/compliance/result.ts'
 import {serve} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
-import {exampleProvince, seeded} from '../../support/example.ts'
+import {createSeededTestDeps, exampleProvince} from '../../support/example.ts'
 import {signedInClient} from '../../support/people.ts'
 import {disablePermissionReplay} from '../../support/replay.ts'
 
@@ -20,7 +20,7 @@ const readers = [
 
 async function checked(t: ExecutionContext) {
   t.timeout(120_000)
-  const deps = await seeded(t, exampleProvince)
+  const deps = await createSeededTestDeps(t, exampleProvince)
   await runComplianceCheck(deps, {full: true})
   return {deps, rows: await deps.db.selectFrom('ruleResult').selectAll().execute()}
 }

@@ -6,13 +6,18 @@ import {newId} from '#lib'
 import {runComplianceCheck} from '#modules/compliance'
 import {loadBuiltInRuleCatalogue} from '#modules/compliance/catalogue.ts'
 import {runJobs} from '#services/jobs'
-import {createLinkedForm} from '../../duties/linked-form.ts'
+import {createFormSubmitterForLink} from '../../duties/linked-form.ts'
 import {serve, testDeps} from '../../support/app.ts'
 import {parseSheet} from '../../support/formats/sheet.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {quick} from '../../support/marks.ts'
-import {person} from '../../support/people.ts'
-import {earlyFormats, longJobs, openReleasedDatabase, upgradeTestDatabase} from '../../support/released.ts'
+import {createTestPerson} from '../../support/people.ts'
+import {
+  formatsBeforeMigration0145,
+  openReleasedDatabase,
+  slowProvinceWideJobNames,
+  upgradeTestDatabase,
+} from '../../support/released.ts'
 import {insertCompliantOfficial, insertProvinceOrAgency} from './support.ts'
 
 const breach = 'ไม่เป็นไปตามเกณฑ์'
@@ -35,7 +40,7 @@ async function strictOffice(t: ExecutionContext) {
     .values({id: newId(), ...set, ...author})
     .execute()
   const report = await runComplianceCheck(deps, {full: true})
-  const {cookie} = await person(deps, {roles: ['hr-head'], unitId})
+  const {cookie} = await createTestPerson(deps, {roles: ['hr-head'], unitId})
   return {deps, id, report, cookie, hr: (await serve(t, deps)).as(cookie)}
 }
 
@@ -90,7 +95,7 @@ test('the workbook, checks of earlier dates and a result’s history also mark d
   t.like(await runComplianceCheck(deps, {asOf: '2026-10-16'}), {outcomes: {breached: 1}, missed: 1})
   const [item] = (await hr.getJson('/compliance/results?missed=yes')).json().items
   for (const evaluatedOn of ['2026-10-15', '2026-12-15'])
-    await createLinkedForm(t, hr, `/personnel/officials/${id}/probation-evaluation`).send({evaluatedOn})
+    await createFormSubmitterForLink(t, hr, `/personnel/officials/${id}/probation-evaluation`).send({evaluatedOn})
   await runComplianceCheck(deps, {full: true})
   t.like((await hr.getJson(item.href)).json(), {outcome: 'met', history: [{outcome: 'breached', missed: true}]})
 })
@@ -113,7 +118,7 @@ quick(test)('citations have the clause, certainty and start date that their sour
   t.regex(rules.get('internal-auditors/assessors-independent-and-qualified')?.sentences.met.en ?? '', /departs/)
 })
 
-for (const format of earlyFormats)
+for (const format of formatsBeforeMigration0145)
   test(`results stored in format ${format} are recalculated at the first startup`, async (t) => {
     const db = await openReleasedDatabase(t, format)
     const old = await db
@@ -124,7 +129,7 @@ for (const format of earlyFormats)
       .executeTakeFirstOrThrow()
     const extended = {onProbationSince: '2025-10-15', probationExtended: 1}
     await db.updateTable('official').set(extended).where('id', '=', old.subjectId).execute()
-    const deps = await upgradeTestDatabase(db, longJobs)
+    const deps = await upgradeTestDatabase(db, slowProvinceWideJobNames)
     const ofExtension = db.selectFrom('ruleResult').selectAll().where('occurrence', '=', '1-extension')
     t.like(await ofExtension.where('subjectId', '=', old.subjectId).execute(), [{outcome: 'breached'}])
     await runJobs(deps)

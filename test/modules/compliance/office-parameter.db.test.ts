@@ -5,7 +5,7 @@ import type {OfficeParameterTable} from '#modules/compliance/tables.ts'
 import {runJobs} from '#services/jobs'
 import {serve, testDeps} from '../../support/app.ts'
 import {quick} from '../../support/marks.ts'
-import {person} from '../../support/people.ts'
+import {createTestPerson} from '../../support/people.ts'
 import {depsWithToday, insertCompliantOfficial, insertProvinceOrAgency} from './support.ts'
 
 const probation = 'civil-service/probation-evaluated'
@@ -17,7 +17,7 @@ async function office(t: ExecutionContext) {
   const province = await insertProvinceOrAgency(deps, 'จังหวัดมุกดาหาร')
   const treasury = await insertProvinceOrAgency(deps, 'สำนักงานคลังจังหวัดมุกดาหาร', province)
   const client = await serve(t, deps)
-  const keeper = await person(deps, {roles: ['hr-head'], unitId: province, name: 'นางสาวสุดา ใจดี'})
+  const keeper = await createTestPerson(deps, {roles: ['hr-head'], unitId: province, name: 'นางสาวสุดา ใจดี'})
   return {deps, province, treasury, client, keeper}
 }
 
@@ -110,11 +110,11 @@ test('only the province-wide head of HR can set an HR rule’s parameter, and ev
   const {deps, province, treasury, client} = await office(t)
   const sent = {value: '8', reason: why, version: '0'}
   const others = [
-    await person(deps, {roles: ['hr-head'], unitId: treasury}),
-    await person(deps, {roles: ['hr-officer'], unitId: province}),
-    await person(deps, {roles: ['administrator'], unitId: province}),
-    await person(deps, {roles: ['governor'], unitId: province}),
-    await person(deps, {}),
+    await createTestPerson(deps, {roles: ['hr-head'], unitId: treasury}),
+    await createTestPerson(deps, {roles: ['hr-officer'], unitId: province}),
+    await createTestPerson(deps, {roles: ['administrator'], unitId: province}),
+    await createTestPerson(deps, {roles: ['governor'], unitId: province}),
+    await createTestPerson(deps, {}),
   ]
   for (const {cookie} of others) {
     t.like((await client.as(cookie).getJson(path)).json(), {value: '6', form: null, can: {set: false}})

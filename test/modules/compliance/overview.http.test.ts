@@ -1,7 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import {runComplianceCheck} from '#modules/compliance'
 import {serve, testDeps} from '../../support/app.ts'
-import {person} from '../../support/people.ts'
+import {createTestPerson} from '../../support/people.ts'
 import {insertCompliantOfficial, insertProvinceOrAgency} from './support.ts'
 
 /** Loads the compliance overview as the head of HR, in an office with these officials. */
@@ -10,7 +10,7 @@ async function overview(t: ExecutionContext, officials: Parameters<typeof insert
   const unitId = await insertProvinceOrAgency(deps, 'จังหวัดมุกดาหาร')
   for (const own of officials) await insertCompliantOfficial(deps, unitId, own)
   await runComplianceCheck(deps, {full: true})
-  const client = (await serve(t, deps)).as((await person(deps, {roles: ['hr-head'], unitId})).cookie)
+  const client = (await serve(t, deps)).as((await createTestPerson(deps, {roles: ['hr-head'], unitId})).cookie)
   return {model: (await client.getJson('/compliance')).json(), html: (await client.get('/compliance')).text}
 }
 

@@ -1,7 +1,7 @@
 import test from 'ava'
 import {parseHtmlForms} from '../../compare/html.ts'
 import {serve, testDeps} from '../../support/app.ts'
-import {person} from '../../support/people.ts'
+import {createTestPerson} from '../../support/people.ts'
 import {seedTestUnits} from '../../support/personnel/units.ts'
 
 const path = '/compliance/rules/prime-minister/complaint-answered-in-15-days/numbers'
@@ -9,7 +9,7 @@ const path = '/compliance/rules/prime-minister/complaint-answered-in-15-days/num
 test('a rule’s parameter can be changed for the first time by submitting its form as rendered', async (t) => {
   const deps = await testDeps(t)
   const unitId = (await seedTestUnits(deps)).named('จังหวัดมุกดาหาร').id
-  const head = (await serve(t, deps)).as((await person(deps, {roles: ['hr-head'], unitId})).cookie)
+  const head = (await serve(t, deps)).as((await createTestPerson(deps, {roles: ['hr-head'], unitId})).cookie)
   async function rendered() {
     const form = parseHtmlForms((await head.get(path)).text, path).find(({action}) => action === path)
     return Object.fromEntries(form?.fields.map(({name, value}) => [name, value]) ?? [])

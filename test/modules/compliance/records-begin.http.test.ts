@@ -6,7 +6,7 @@ import {writeWorkbook} from '#lib/sheets'
 import {runComplianceCheck} from '#modules/compliance'
 import {currentRuleCatalogue} from '#modules/compliance/catalogue.ts'
 import {evaluateRecords} from '#modules/compliance/evaluate-records.ts'
-import {periodsByRule} from '#modules/compliance/law.ts'
+import {buildValidityPeriodsByRule} from '#modules/compliance/law.ts'
 import {findResultRemedy} from '#modules/compliance/resolving-form.ts'
 import {buildResultViewContext} from '#modules/compliance/result-view.ts'
 import {listRuleSubjects} from '#modules/compliance/rule-subject.ts'
@@ -17,7 +17,7 @@ import {generatedHeadings, generateOfficials} from '../../../bench/officials-gen
 import {testDay, testDeps} from '../../support/app.ts'
 import {consoleCaller} from '../../support/console.ts'
 import {setUpEmptyInstallation} from '../../support/new-office.ts'
-import {person} from '../../support/people.ts'
+import {createTestPerson} from '../../support/people.ts'
 import {seedTestUnits} from '../../support/personnel/units.ts'
 import {setRecordsBeginDate} from '../../support/services/live.ts'
 
@@ -68,7 +68,7 @@ test('a duty that was due before record keeping began is undecided if nothing is
     const rules = [...catalogue.rules.values()].filter((rule) => rule.id.endsWith(`/${id}`))
     const subject = listRuleSubjects(deps.modules).find((each) => each.subject.name === rules[0]?.subject.name)
     if (!subject) throw new Error(`no rule ${id}`)
-    const law = {deps, asOf: testDay, catalogue, calendar, numbers: [], periods: periodsByRule(rules, [])}
+    const law = {deps, asOf: testDay, catalogue, calendar, numbers: [], periods: buildValidityPeriodsByRule(rules, [])}
     const recordsBegin = new Map([[subject.subject.name, beginsOn]])
     return (
       await evaluateRecords({...law, recordsBegin}, subject, rules, [{id: '1', label: '', unitId: null, facts}])
@@ -102,6 +102,6 @@ test('a result that lacks only a holiday table links to the holiday form, or say
     } as Parameters<typeof findResultRemedy>[3])
   t.is((await remedyWith(await consoleCaller(deps))).mend?.href, '/settings/holidays/years/new?year=2578')
   const unitId = (await seedTestUnits(deps)).named('จังหวัดมุกดาหาร').id
-  const {caller} = await person(deps, {roles: ['chief-auditor'], unitId})
+  const {caller} = await createTestPerson(deps, {roles: ['chief-auditor'], unitId})
   t.regex((await remedyWith(caller)).ask ?? '', /ตารางวันหยุดราชการ/)
 })

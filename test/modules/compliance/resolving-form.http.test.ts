@@ -1,6 +1,6 @@
 import test from 'ava'
 import {runComplianceCheck} from '#modules/compliance'
-import {assertOpensForm, createLinkedForm} from '../../duties/linked-form.ts'
+import {assertOpensForm, createFormSubmitterForLink} from '../../duties/linked-form.ts'
 import {rows} from '../../duties/rows/performance.ts'
 import {checkAndListRuleResults, setToday} from '../../duties/scenarios.ts'
 import type {Client} from '../../support/app.ts'
@@ -17,7 +17,7 @@ test('the compliance result for a pay rise order links to the order’s next ste
     const {href} = (await readResult(reader, result?.id)).mend
     t.regex(href, expected)
     await assertOpensForm(t, reader, href)
-    return createLinkedForm(t, reader, href)
+    return createFormSubmitterForLink(t, reader, href)
   }
   await follow(hr, /#next$/)
   await office.draftOrder()
@@ -34,7 +34,7 @@ test('a wrong appraisal rating links to the score’s withdrawal form, and the r
   if (!office) return t.fail('the row is missing')
   const {deps, owner, perform} = office
   const round = await deps.db.selectFrom('appraisalRound').select('id').executeTakeFirstOrThrow()
-  await perform('2027-04-20', createLinkedForm(t, owner, `/appraisal/rounds/${round.id}/paper-scores`))
+  await perform('2027-04-20', createFormSubmitterForLink(t, owner, `/appraisal/rounds/${round.id}/paper-scores`))
   // Writes directly to the database, because the forms reject both the wrong rating and the wrong weights.
   await deps.db.updateTable('appraisal').set({grade: 'ดี', resultsWeight: 1000, behaviourWeight: 9000}).execute()
   const findBreach = async (name: string) =>
@@ -45,6 +45,6 @@ test('a wrong appraisal rating links to the score’s withdrawal form, and the r
   t.is(weights.mend, null)
   t.regex(weights.ask, /ไม่สามารถดำเนินการในระบบเพื่อเปลี่ยนผลการตรวจ/)
   const {mend} = await readResult(owner, await findBreach('grade'))
-  await createLinkedForm(t, owner, mend.href).send({reason: 'บันทึกระดับผิด'})
+  await createFormSubmitterForLink(t, owner, mend.href).send({reason: 'บันทึกระดับผิด'})
   t.is(await findBreach('grade'), undefined)
 })

@@ -7,7 +7,7 @@ import {serve, testDeps} from '../../support/app.ts'
 import {parseSheet} from '../../support/formats/sheet.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {quick} from '../../support/marks.ts'
-import {person} from '../../support/people.ts'
+import {createTestPerson} from '../../support/people.ts'
 import {countQueries} from '../../support/queries.ts'
 import {changeOfficial, insertCompliantOfficial, insertProvinceOrAgency} from './support.ts'
 
@@ -87,7 +87,7 @@ const roles: {role: Role; at: 'province' | 'treasury'}[] = [
 for (const {role, at} of roles)
   test(`${role}: the list contains exactly the results of records that this role may read`, async (t) => {
     const {deps, officials, ...units} = await office(t)
-    const {cookie, caller} = await person(deps, {roles: [role], unitId: units[at]})
+    const {cookie, caller} = await createTestPerson(deps, {roles: [role], unitId: units[at]})
     const client = (await serve(t, deps)).as(cookie)
     const expected = officials.flatMap(({id, unitId}) =>
       Object.entries(demanded)
@@ -107,7 +107,7 @@ for (const {role, at} of roles)
 
 test('an official sees the results of their own record and no others', async (t) => {
   const {deps, absent} = await office(t)
-  const {cookie} = await person(deps, {officialId: absent})
+  const {cookie} = await createTestPerson(deps, {officialId: absent})
   const client = (await serve(t, deps)).as(cookie)
   const items = await everyItem(client)
   t.is(items.length, 4)
@@ -120,8 +120,8 @@ quick(test)(
   async (t) => {
     const {deps, province, misdated} = await office(t)
     const client = await serve(t, deps)
-    const governor = await person(deps, {roles: ['governor'], unitId: province})
-    const hr = await person(deps, {roles: ['hr-head'], unitId: province})
+    const governor = await createTestPerson(deps, {roles: ['governor'], unitId: province})
+    const hr = await createTestPerson(deps, {roles: ['hr-head'], unitId: province})
     const find = (items: Item[]) =>
       items.find(({record, rule}) => record.id === misdated && rule.id === rules.retirement)
     const seen = find(await everyItem(client.as(governor.cookie)))
@@ -138,7 +138,7 @@ quick(test)(
 
 test('a result shows its outcome, reasons, legal citation and a link to the form that fixes it', async (t) => {
   const {deps, province, absent} = await office(t)
-  const {cookie} = await person(deps, {roles: ['hr-head'], unitId: province})
+  const {cookie} = await createTestPerson(deps, {roles: ['hr-head'], unitId: province})
   const client = (await serve(t, deps)).as(cookie)
   const [item] = await everyItem(client, `/compliance/results?outcome=breached&rule=${rules.absence}`)
   const model = (await client.getJson(item?.href ?? '')).json()
@@ -158,7 +158,7 @@ test('a result shows its outcome, reasons, legal citation and a link to the form
 
 test('a user who may not correct a record is told whom to ask', async (t) => {
   const {deps, absent} = await office(t)
-  const {cookie} = await person(deps, {officialId: absent})
+  const {cookie} = await createTestPerson(deps, {officialId: absent})
   const client = (await serve(t, deps)).as(cookie)
   const [item] = await everyItem(client, '/compliance/results?outcome=breached')
   const model = (await client.getJson(item?.href ?? '')).json()
@@ -170,7 +170,7 @@ test('a national ID number appears in no stored result and on no page', async (t
   const {deps, province} = await office(t)
   const rows = await deps.db.selectFrom('ruleResult').select('grounds').execute()
   t.false(rows.some(({grounds}) => /[0-9]{13}/.test(grounds)))
-  const {cookie} = await person(deps, {roles: ['hr-head'], unitId: province})
+  const {cookie} = await createTestPerson(deps, {roles: ['hr-head'], unitId: province})
   const client = (await serve(t, deps)).as(cookie)
   const [item] = await everyItem(client, `/compliance/results?rule=${rules.nationalId}`)
   const model = (await client.getJson(item?.href ?? '')).json()
@@ -179,7 +179,7 @@ test('a national ID number appears in no stored result and on no page', async (t
 
 test('a rule not verified against the legal text is marked as such wherever its result appears', async (t) => {
   const {deps, province} = await office(t)
-  const {cookie} = await person(deps, {roles: ['hr-head'], unitId: province})
+  const {cookie} = await createTestPerson(deps, {roles: ['hr-head'], unitId: province})
   const client = (await serve(t, deps)).as(cookie)
   const [item] = await everyItem(client, `/compliance/results?outcome=due`)
   const paths = [
@@ -194,7 +194,7 @@ test('a rule not verified against the legal text is marked as such wherever its 
 
 test('filters in the URL are shown as chips, each linking to the list without that filter', async (t) => {
   const {deps, province, health} = await office(t)
-  const {cookie} = await person(deps, {roles: ['hr-head'], unitId: province})
+  const {cookie} = await createTestPerson(deps, {roles: ['hr-head'], unitId: province})
   const client = (await serve(t, deps)).as(cookie)
   const model = (
     await client.getJson(`/compliance/results?outcome=breached&unit=${health}&q=${encodeURIComponent('ผิดวัน')}`)
@@ -212,7 +212,7 @@ test('the authority and severity filters apply to the list, its count, its pagin
   const {deps, province, treasury} = await office(t)
   for (let place = 0; place < 30; place++) await insertCompliantOfficial(deps, treasury, {surname: `ที่${place}`})
   await runComplianceCheck(deps, {full: true})
-  const {cookie} = await person(deps, {roles: ['hr-head'], unitId: province})
+  const {cookie} = await createTestPerson(deps, {roles: ['hr-head'], unitId: province})
   const client = (await serve(t, deps)).as(cookie)
   const {rules: catalogue} = currentRuleCatalogue(deps)
   const whole = await everyItem(client)
@@ -257,7 +257,7 @@ test('the overview counts results by severity and by authority, and each count l
     {roles: ['hr-head'] as Role[], unitId: province},
     {roles: ['agency-hr-clerk'] as Role[], unitId: treasury},
   ]) {
-    const client = (await serve(t, deps)).as((await person(deps, who)).cookie)
+    const client = (await serve(t, deps)).as((await createTestPerson(deps, who)).cookie)
     const overview = (await client.getJson('/compliance')).json()
     const whole = await everyItem(client)
     const views: {id: string; href: string; counts: {outcome: string; count: number; href: string}[]}[] = [
@@ -285,7 +285,7 @@ test('paging lists each result once, the most urgent first', async (t) => {
   const {deps, province, treasury} = await office(t)
   for (let place = 0; place < 30; place++) await insertCompliantOfficial(deps, treasury, {surname: `ที่${place}`})
   await runComplianceCheck(deps, {full: true})
-  const {cookie} = await person(deps, {roles: ['hr-head'], unitId: province})
+  const {cookie} = await createTestPerson(deps, {roles: ['hr-head'], unitId: province})
   const items = await everyItem((await serve(t, deps)).as(cookie))
   t.is(items.length, 33 * 4)
   t.is(new Set(items.map(({id}) => id)).size, items.length)
@@ -299,7 +299,7 @@ test('paging lists each result once, the most urgent first', async (t) => {
 
 test('the workbook contains what the list shows, and the audit trail records who exported it', async (t) => {
   const {deps, province} = await office(t)
-  const {cookie, accountId} = await person(deps, {roles: ['governor'], unitId: province})
+  const {cookie, accountId} = await createTestPerson(deps, {roles: ['governor'], unitId: province})
   const client = (await serve(t, deps)).as(cookie)
   const items = await everyItem(client, '/compliance/results?outcome=breached')
   const response = await fetch(`${client.url}/compliance/results/export.xlsx?outcome=breached`, {headers: {cookie}})
@@ -317,7 +317,9 @@ test('the workbook contains what the list shows, and the audit trail records who
 
 test('a workbook of very many results is made in the background, with the same rows', async (t) => {
   const {deps, province} = await office(t)
-  const client = (await serve(t, deps)).as((await person(deps, {roles: ['governor'], unitId: province})).cookie)
+  const client = (await serve(t, deps)).as(
+    (await createTestPerson(deps, {roles: ['governor'], unitId: province})).cookie,
+  )
   const items = await everyItem(client, '/compliance/results?outcome=breached')
   const {location} = await client.post('/compliance/results/export', {form: 'xlsx', list: 'outcome=breached'})
   await runJobs(deps)
@@ -328,7 +330,7 @@ test('a workbook of very many results is made in the background, with the same r
 
 test('counts are updated when a record is edited or moves to another unit', async (t) => {
   const {deps, treasury, health, absent, newcomer} = await office(t)
-  const {cookie} = await person(deps, {roles: ['hr-officer'], unitId: treasury})
+  const {cookie} = await createTestPerson(deps, {roles: ['hr-officer'], unitId: treasury})
   const client = (await serve(t, deps)).as(cookie)
   const breached = async () =>
     (await client.getJson('/compliance')).json().totals.find(({outcome}: Item) => outcome === 'breached').count
@@ -343,7 +345,7 @@ test('counts are updated when a record is edited or moves to another unit', asyn
 
 test('pages run as many queries for many results as for few', async (t) => {
   const few = await office(t)
-  const {cookie} = await person(few.deps, {roles: ['hr-head'], unitId: few.province})
+  const {cookie} = await createTestPerson(few.deps, {roles: ['hr-head'], unitId: few.province})
   const queries = countQueries(few.deps)
   const client = (await serve(t, few.deps)).as(cookie)
   const paths = ['/compliance', '/compliance/results', '/compliance/rules', `/compliance/rules/${rules.probation}`]
@@ -374,7 +376,7 @@ test('pages run as many queries for many results as for few', async (t) => {
 
 test('every compliance page is valid HTML in both languages', async (t) => {
   const {deps, province} = await office(t)
-  const {cookie} = await person(deps, {roles: ['hr-head'], unitId: province})
+  const {cookie} = await createTestPerson(deps, {roles: ['hr-head'], unitId: province})
   const client = (await serve(t, deps)).as(cookie)
   const items = await everyItem(client)
   const result = (outcome: string) => items.find((item) => item.outcome === outcome)?.href ?? ''
@@ -402,7 +404,7 @@ test('a signed-out user gets 401, and an unknown result, rule or parameter gets 
   const {deps, province} = await office(t)
   const client = await serve(t, deps)
   t.is((await client.getJson('/compliance')).status, 401)
-  const {cookie} = await person(deps, {roles: ['hr-head'], unitId: province})
+  const {cookie} = await createTestPerson(deps, {roles: ['hr-head'], unitId: province})
   for (const path of [
     '/compliance/results/x',
     '/compliance/rules/civil-service/none',

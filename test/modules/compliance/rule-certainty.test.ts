@@ -1,6 +1,6 @@
 import test from 'ava'
 import {modules} from '#app/modules.ts'
-import type {Certainty} from '#core/rules'
+import type {LegalBasisCertainty} from '#core/rules'
 import {loadBuiltInRuleCatalogue} from '#modules/compliance/catalogue.ts'
 import {getBuiltInLegalFacts, type LegalFact} from '#modules/compliance/legal-source/legal-source.ts'
 
@@ -8,7 +8,7 @@ import {getBuiltInLegalFacts, type LegalFact} from '#modules/compliance/legal-so
  * Maps a rule's certainty level (how well it is verified against the law) to the levels allowed for the legal
  * provisions that it cites. Only levels that are displayed without a warning are listed.
  */
-const supportedBy: Partial<Record<Certainty, LegalFact['certainty'][]>> = {
+const supportedBy: Partial<Record<LegalBasisCertainty, LegalFact['certainty'][]>> = {
   confirmed: ['confirmed'],
   'confirmed-sister': ['confirmed', 'confirmed-sister'],
 }

@@ -3,7 +3,7 @@ import {modules} from '#app/modules.ts'
 import {breachState, formatFactValue, formatResultSentence, listRuleComparisons} from '#core/rules'
 import {evaluateRule} from '#core/rules/engine/evaluate.ts'
 import {loadBuiltInRuleCatalogue} from '#modules/compliance/catalogue.ts'
-import {shippedCalendar} from '#thai'
+import {buildDefaultHolidayCalendar} from '#thai'
 
 test('an explanation states the finding’s due date even though the rule has no deadline of its own', async (t) => {
   const catalogue = loadBuiltInRuleCatalogue({modules})
@@ -30,7 +30,7 @@ test('for every built-in rule example of a duty done late, the explanation state
   let lateCases = 0
   for (const rule of catalogue.rules.values())
     for (const {name, asOf, facts} of rule.cases.filter(({expect}) => expect === 'breached')) {
-      const evaluation = await evaluateRule(catalogue, rule.id, {asOf, facts, calendar: shippedCalendar()})
+      const evaluation = await evaluateRule(catalogue, rule.id, {asOf, facts, calendar: buildDefaultHolidayCalendar()})
       // Empty `facts` are enough here. `breachState` reads them only for a breach without a deadline, which is never
       // classified as late.
       if (breachState(rule, evaluation, {facts: {}, asOf}) !== 'late') continue

@@ -1,12 +1,12 @@
 import test from 'ava'
 import {serve} from '../../support/app.ts'
-import {exampleProvince, seeded} from '../../support/example.ts'
+import {createSeededTestDeps, exampleProvince} from '../../support/example.ts'
 import {signedInClient} from '../../support/people.ts'
 
 type Row = {href: string; value?: string; note?: string}
 
 test('breaches are a task for the head of HR and a tile for the governor, and both counts match the list', async (t) => {
-  const deps = await seeded(t, exampleProvince)
+  const deps = await createSeededTestDeps(t, exampleProvince)
   const nobody = await serve(t, deps)
   const isBreaches = ({href}: Row) => href.startsWith('/compliance/results?outcome=breached')
   for (const [account, shownIn, notIn] of [

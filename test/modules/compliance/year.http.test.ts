@@ -3,7 +3,7 @@ import type {Deps, Role} from '#core'
 import {runComplianceCheck} from '#modules/compliance'
 import {serve, testDeps} from '../../support/app.ts'
 import {htmlProblems} from '../../support/html.ts'
-import {person} from '../../support/people.ts'
+import {createTestPerson} from '../../support/people.ts'
 import {countQueries} from '../../support/queries.ts'
 import {changeOfficial, depsWithToday, insertCompliantOfficial, insertProvinceOrAgency} from './support.ts'
 
@@ -78,7 +78,7 @@ const lines = (card: Card | null | undefined) =>
   card?.lines.map(({label, on, rule, became}) => [label, rule.id, on, ...(became ? [became] : [])])
 
 async function reader(t: ExecutionContext, deps: Deps, role: Role, unitId: string) {
-  const client = (await serve(t, deps)).as((await person(deps, {roles: [role], unitId})).cookie)
+  const client = (await serve(t, deps)).as((await createTestPerson(deps, {roles: [role], unitId})).cookie)
   return {client, year: async (year: number) => (await client.getJson(`/compliance/years/${year}`)).json()}
 }
 
@@ -181,7 +181,7 @@ test('a future or invalid year gets 404, and a signed-out user gets 401', async 
 test('the year page’s query count does not grow with the number of results', async (t) => {
   const {deps, province, treasury} = await office(t)
   await runComplianceCheck(deps, {asOf: '2025-09-30'})
-  const {cookie} = await person(deps, {roles: ['hr-head'], unitId: province})
+  const {cookie} = await createTestPerson(deps, {roles: ['hr-head'], unitId: province})
   const queries = countQueries(deps)
   const client = (await serve(t, deps)).as(cookie)
   const counts = async () => {

@@ -1,11 +1,11 @@
 import test, {type ExecutionContext} from 'ava'
-import {auditOffice} from '../../support/audit/audit-office.ts'
+import {setUpAuditOffice} from '../../support/audit/audit-office.ts'
 import {
   agencyNames,
   controlComponentsInput,
-  controlOffice,
   controlRowInput,
   readControlSection,
+  setUpInternalControlOffice,
   submitControlForm,
 } from '../../support/control/control.ts'
 
@@ -13,7 +13,7 @@ const [treasury = '', land = '', fishery = ''] = agencyNames
 
 /** The land office has reported a weakness for 2567, and the treasury has reported nothing. */
 async function officeWithWeakness(t: ExecutionContext) {
-  const office = await controlOffice(t, await auditOffice(t, {today: '2027-01-15'}))
+  const office = await setUpInternalControlOffice(t, await setUpAuditOffice(t, {today: '2027-01-15'}))
   const {first, second} = await office.call('2567')
   await second.write()
   await second.submit()

@@ -1,11 +1,11 @@
 import test, {type ExecutionContext} from 'ava'
 import {reportRuleSubject} from '#modules/control/rule-subject.ts'
-import {auditOffice} from '../../support/audit/audit-office.ts'
+import {setUpAuditOffice} from '../../support/audit/audit-office.ts'
 import {
-  controlOffice,
   controlRowInput,
   readControlPage,
   readControlSection,
+  setUpInternalControlOffice,
   submitControlForm,
 } from '../../support/control/control.ts'
 import {onceOf} from '../../support/database.ts'
@@ -18,8 +18,8 @@ const paper = {doneOn: '20/11/2569', paperNumber: 'มห 0003/55', signer: 'น
 const reason = 'พิมพ์ผิด'
 
 async function officeOf(t: ExecutionContext) {
-  const audit = await auditOffice(t, {today: '2027-01-25'})
-  const office = await controlOffice(t, audit)
+  const audit = await setUpAuditOffice(t, {today: '2027-01-25'})
+  const office = await setUpInternalControlOffice(t, audit)
   const {client} = office.secretary
   const record = async (path: string, fields = {}) =>
     (await sendWithScan(client, `${path}/from-paper`, {...paper, ...fields})).status

@@ -2,9 +2,9 @@ import test from 'ava'
 import {can, type Role} from '#core'
 import {findRootUnitId} from '#modules/compliance'
 import {yearlyRiskPlanDuty} from '#modules/control/rule-subject.ts'
-import {auditOffice} from '../../support/audit/audit-office.ts'
-import {controlOffice, readControlSection, submitControlForm} from '../../support/control/control.ts'
-import {person} from '../../support/people.ts'
+import {setUpAuditOffice} from '../../support/audit/audit-office.ts'
+import {readControlSection, setUpInternalControlOffice, submitControlForm} from '../../support/control/control.ts'
+import {createTestPerson} from '../../support/people.ts'
 
 const risk = {
   ...{kind: 'corruption', process: 'การจัดซื้อ', risk: 'เอื้อผู้ขาย', likelihood: '3', impact: '4'},
@@ -13,7 +13,7 @@ const risk = {
 const result = {progress: 'done', progressWords: 'หมุนเวียนแล้ว', likelihoodAfter: '1', impactAfter: '4'}
 
 test('a risk plan is approved, reported on and revised, and only what the governor saw is published', async (t) => {
-  const {secretary, auditor, send, decide, live, deps} = await controlOffice(t, await auditOffice(t))
+  const {secretary, auditor, send, decide, live, deps} = await setUpInternalControlOffice(t, await setUpAuditOffice(t))
   const plan = await send(secretary, '/duties/control/plans/new', {fiscalYear: '2570'})
   t.regex((await secretary.client.get('/')).text, /เกินกำหนด 16 วัน/, 'the day of the plan is the office’s setting')
   t.is((await submitControlForm(secretary, `${plan}/proposal`)).status, 409)
@@ -68,10 +68,10 @@ test('a risk plan is approved, reported on and revised, and only what the govern
 })
 
 test('an auditor can edit neither the risk plan nor the control report, even with the control secretary role', async (t) => {
-  const {deps} = await auditOffice(t)
+  const {deps} = await setUpAuditOffice(t)
   const unitId = String(await findRootUnitId(deps.db))
   const mayEdit = async (...roles: Role[]) => {
-    const {ability} = (await person(deps, {roles, unitId})).caller
+    const {ability} = (await createTestPerson(deps, {roles, unitId})).caller
     return [can(ability, 'edit', 'RiskPlan', {unitId}), can(ability, 'edit', 'ControlReport', {unitId})]
   }
   t.deepEqual(await mayEdit('control-secretary'), [true, true])
@@ -79,7 +79,7 @@ test('an auditor can edit neither the risk plan nor the control report, even wit
 })
 
 test('a draft plan for the wrong year can be removed with its risks, unless it has been submitted', async (t) => {
-  const {secretary, auditor, send} = await controlOffice(t, await auditOffice(t))
+  const {secretary, auditor, send} = await setUpInternalControlOffice(t, await setUpAuditOffice(t))
   async function begin() {
     const plan = await send(secretary, '/duties/control/plans/new', {fiscalYear: '2569'})
     await send(secretary, `${plan}/risks/new`, risk)
@@ -98,7 +98,7 @@ test('a draft plan for the wrong year can be removed with its risks, unless it h
 })
 
 test('a risk of a draft plan is changed and removed', async (t) => {
-  const {secretary, send} = await controlOffice(t, await auditOffice(t))
+  const {secretary, send} = await setUpInternalControlOffice(t, await setUpAuditOffice(t))
   const plan = await send(secretary, '/duties/control/plans/new', {fiscalYear: '2570'})
   await send(secretary, `${plan}/risks/new`, risk)
   const risks = async () => (await readControlSection(secretary, plan, 'risks')).entries

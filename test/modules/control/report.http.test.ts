@@ -2,24 +2,25 @@ import test, {type ExecutionContext} from 'ava'
 import {transact} from '#core'
 import {reportRuleSubject} from '#modules/control/rule-subject.ts'
 import {dutyPath, openDuty} from '#modules/duties'
-import {auditOffice} from '../../support/audit/audit-office.ts'
+import {setUpAuditOffice} from '../../support/audit/audit-office.ts'
 import {setUpAuditInFieldwork, writeFixture} from '../../support/audit/findings.ts'
 import {
   agencyNames,
   controlComponentsInput,
-  controlOffice,
   controlRowInput,
   readControlPage,
   readControlSection,
+  setUpInternalControlOffice,
   submitControlForm,
 } from '../../support/control/control.ts'
 import {onceOf} from '../../support/database.ts'
 import {readWordXml} from '../../support/formats/word.ts'
 import {quick} from '../../support/marks.ts'
-import {person} from '../../support/people.ts'
+import {createTestPerson} from '../../support/people.ts'
 import {sampleFileBytes} from '../../support/services/files.ts'
 
-const officeOf = async (t: ExecutionContext) => controlOffice(t, await auditOffice(t, {today: '2026-12-10'}))
+const officeOf = async (t: ExecutionContext) =>
+  setUpInternalControlOffice(t, await setUpAuditOffice(t, {today: '2026-12-10'}))
 const fieldsOf = (html: string) => [...html.matchAll(/href="#f-(\w+)/g)].map(([, name]) => name)
 
 quick(test)(
@@ -195,7 +196,10 @@ test('agencies, the secretary and auditors can each edit only their own part', a
   const {call, secretary, send, auditor, governor, staff, id, deps} = await officeOf(t)
   const {report, first, second, merge} = await call()
   const contact = await staff('control-contact', 'ผู้ประสานงาน', {unitId: id(agencyNames[0] ?? '')})
-  const made = await person(deps, {roles: ['auditor', 'control-secretary', 'unit-head'], unitId: id('จังหวัดมุกดาหาร')})
+  const made = await createTestPerson(deps, {
+    roles: ['auditor', 'control-secretary', 'unit-head'],
+    unitId: id('จังหวัดมุกดาหาร'),
+  })
   const both = {...made, client: secretary.client.as(made.cookie)}
   await send(contact, `${first.own}/components`, controlComponentsInput)
   await send(contact, `${first.own}/rows/new`, controlRowInput)
@@ -279,7 +283,7 @@ test('assessment rows copied from last year must be evaluated again, and their p
 
 quick(test)('open findings are offered as assessment rows once, and only to users who may read them', async (t) => {
   const engagement = await setUpAuditInFieldwork(t)
-  const {call, send, staff, deps, secretary} = await controlOffice(t, engagement)
+  const {call, send, staff, deps, secretary} = await setUpInternalControlOffice(t, engagement)
   const {first, second} = await call()
   const {id} = await engagement.rowOf(await engagement.add())
   await engagement.add({title: 'ยังเป็นร่าง'})

@@ -1,15 +1,18 @@
 import test from 'ava'
-import {auditOffice} from '../../support/audit/audit-office.ts'
-import {scan} from '../../support/audit/audit-paper.ts'
-import {controlOffice, readControlPage, submitControlForm} from '../../support/control/control.ts'
+import {setUpAuditOffice} from '../../support/audit/audit-office.ts'
+import {sampleScanUpload} from '../../support/audit/audit-paper.ts'
+import {readControlPage, setUpInternalControlOffice, submitControlForm} from '../../support/control/control.ts'
 
 test('the auditors’ review (form Por Kor 6) shows the entered date, which must be between the agencies’ submissions and the approval request', async (t) => {
-  const {call, send, secretary, auditor, chief} = await controlOffice(t, await auditOffice(t, {today: '2027-01-15'}))
+  const {call, send, secretary, auditor, chief} = await setUpInternalControlOffice(
+    t,
+    await setUpAuditOffice(t, {today: '2027-01-15'}),
+  )
   const {report, first, merge} = await call()
   await first.write()
   const {version} = await readControlPage(secretary, first.own)
   const letter = {version: String(version), doneOn: '20/11/2569', signer: 'หัวหน้า 1'}
-  t.is((await secretary.client.upload(`${first.own}/from-paper`, letter, scan)).status, 303)
+  t.is((await secretary.client.upload(`${first.own}/from-paper`, letter, sampleScanUpload)).status, 303)
   await merge()
   await send(auditor, `${report}/review`, {opinion: 'adequate'})
   for (const signedOn of ['19/11/2569', '16/1/2570'])

@@ -1,20 +1,20 @@
 import test from 'ava'
 import {planApprovals} from '#modules/control/plan/plan.paper.ts'
 import {changeSettings} from '#services/settings'
-import {auditOffice} from '../../support/audit/audit-office.ts'
+import {setUpAuditOffice} from '../../support/audit/audit-office.ts'
 import {writeFixture} from '../../support/audit/findings.ts'
-import {controlOffice, readControlSection} from '../../support/control/control.ts'
+import {readControlSection, setUpInternalControlOffice} from '../../support/control/control.ts'
 import {sendWithScan} from '../../support/performance/paper-rounds.ts'
-import {addedSentence, addSentenceViaWordingEditor} from '../../support/services/form-wording.ts'
+import {addedWordingSentencePattern, addSentenceViaWordingEditor} from '../../support/services/form-wording.ts'
 import {printedText} from '../../support/services/wording.ts'
 
 test('all three internal control approval requests keep the secretary’s edited wording when they are decided', async (t) => {
-  const {deps, secretary, auditor, send, decide, call} = await controlOffice(t, await auditOffice(t))
+  const {deps, secretary, auditor, send, decide, call} = await setUpInternalControlOffice(t, await setUpAuditOffice(t))
   async function rewordAndDecide(form: string, outcome: string) {
     await addSentenceViaWordingEditor(t, form, secretary.client, auditor.client)
     const request = await send(secretary, form)
     await decide(request, outcome)
-    t.regex(await printedText(secretary.client, `${request}/print`), addedSentence)
+    t.regex(await printedText(secretary.client, `${request}/print`), addedWordingSentencePattern)
   }
   const {report, reviewed} = await call()
   await reviewed()
@@ -43,7 +43,7 @@ test('all three internal control approval requests keep the secretary’s edited
 })
 
 test('a form recorded as a scan links to the scan and has no signature block', async (t) => {
-  const {secretary, send, call} = await controlOffice(t, await auditOffice(t))
+  const {secretary, send, call} = await setUpInternalControlOffice(t, await setUpAuditOffice(t))
   const {client} = secretary
   const {report, first} = await call()
   async function assertCoverSheet(print: string) {

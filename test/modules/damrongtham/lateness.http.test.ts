@@ -3,7 +3,7 @@ import {consumerNotices} from '#modules/damrongtham/consumer/consumer.ts'
 import type {RuleScenario} from '../../duties/row.ts'
 import {checkAndListRuleResults} from '../../duties/scenarios.ts'
 import {submitAndConfirm} from '../../support/damrongtham/centre-corrections.ts'
-import {loadCounterDueDates} from '../../support/damrongtham/counter.ts'
+import {loadServiceCounterTaskDeadlines} from '../../support/damrongtham/counter.ts'
 import {
   consumerComplaintInput,
   setUpConsumerDispute,
@@ -112,7 +112,7 @@ test('an overdue letter explaining a permit’s delay stays a task until the app
   on('2027-02-14')
   await take('delay', {why: 'รอตรวจสถานที่', explainedOn: '2027-02-14'})
   t.deepEqual(await states(office, delayRule), ['late', 'open', 'due'])
-  t.is((await loadCounterDueDates(deps, office, 'permission.due.')).delay, '2027-02-13')
+  t.is((await loadServiceCounterTaskDeadlines(deps, office, 'permission.due.')).delay, '2027-02-13')
   on('2027-02-25')
   await take('decision', {decision: 'granted', decidedOn: '2027-02-18'})
   t.deepEqual(await states(office, delayRule), ['late', 'past'])

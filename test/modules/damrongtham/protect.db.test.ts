@@ -9,7 +9,7 @@ import {up} from '../../../migrations/0094-protect-petitioners.ts'
 import {setUpReferralOffice} from '../../support/damrongtham/links.ts'
 import {setUpPetitionPortals} from '../../support/damrongtham/petitions.ts'
 import {jpeg, maker, pdf} from '../../support/files-with-metadata.ts'
-import {earlyFormats, openReleasedDatabase, upgradeTestDatabase} from '../../support/released.ts'
+import {formatsBeforeMigration0145, openReleasedDatabase, upgradeTestDatabase} from '../../support/released.ts'
 
 const neighbour = {name: 'นายบุญมา แสงใส', address: null, phone: null, email: null}
 
@@ -82,7 +82,7 @@ test('the upgrade separates petitioners’ data in previously merged matters, an
   }
 })
 
-for (const format of earlyFormats)
+for (const format of formatsBeforeMigration0145)
   test(`the job that protects petitioners runs at the first startup after an upgrade from format ${format}`, async (t) => {
     const {db} = await upgradeTestDatabase(await openReleasedDatabase(t, format))
     const jobs = await db

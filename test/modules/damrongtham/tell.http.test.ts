@@ -1,16 +1,16 @@
 import test from 'ava'
-import {centreOffice} from '../../support/damrongtham/centre.ts'
+import {setUpDamrongthamCentre} from '../../support/damrongtham/centre.ts'
 import {
   anonymousPetitionInput,
-  centreWithPortal,
   namedPetitionerInput,
+  setUpCentreWithPortal,
   setUpPetitionPortals,
 } from '../../support/damrongtham/petitions.ts'
 import {dumpDatabaseJson} from '../../support/integrity/complaints.ts'
 import {listInvalidFields} from '../../support/integrity/dockets.ts'
 
 test('the public page returns 404 until it is enabled', async (t) => {
-  const {nobody} = await centreOffice(t)
+  const {nobody} = await setUpDamrongthamCentre(t)
   const answers = [
     await nobody.get('/tell'),
     await nobody.post('/tell', anonymousPetitionInput),
@@ -23,7 +23,7 @@ test('the public page returns 404 until it is enabled', async (t) => {
 })
 
 test('a matter from the public page gets a tracking code, and neither the code nor the name is stored in plain text', async (t) => {
-  const {deps, send, follow, rowOf, officer, nobody} = await centreWithPortal(t)
+  const {deps, send, follow, rowOf, officer, nobody} = await setUpCentreWithPortal(t)
   const {id, code, reference, visitor, address} = await send({
     ...namedPetitionerInput,
     replyWay: 'phone',
@@ -43,7 +43,7 @@ test('a matter from the public page gets a tracking code, and neither the code n
 })
 
 test('inconsistent fields are all rejected at once, each with its own error', async (t) => {
-  const {nobody} = await centreWithPortal(t)
+  const {nobody} = await setUpCentreWithPortal(t)
   const refused = async (fields: object) =>
     listInvalidFields(await nobody.postJson('/tell', {...anonymousPetitionInput, ...fields})).sort()
   const unnamed = {title: '', place: 'ดอนตาล กกตูม', name: 'ก', replyWay: 'phone', mayShare: true}
@@ -56,7 +56,7 @@ test('inconsistent fields are all rejected at once, each with its own error', as
 })
 
 test('a matter submitted on Saturday 9 January 2570 at 20:00 is received on Monday and due on 26 January', async (t) => {
-  const office = await centreOffice(t)
+  const office = await setUpDamrongthamCentre(t)
   const {deps} = office
   Object.assign(deps.clock, {now: () => '2027-01-09T13:00:00.000Z', today: () => '2027-01-09'})
   const {send} = await setUpPetitionPortals(t, office)
@@ -64,7 +64,7 @@ test('a matter submitted on Saturday 9 January 2570 at 20:00 is received on Mond
 })
 
 test('a repeated submission is merged and answered once, but the same text from another person is not merged', async (t) => {
-  const {send, follow, take, post, rowOf} = await centreWithPortal(t)
+  const {send, follow, take, post, rowOf} = await setUpCentreWithPortal(t)
   const first = await send(namedPetitionerInput)
   const again = await send(namedPetitionerInput)
   const other = await send({...namedPetitionerInput, name: 'นางอื่น ไกล'})
@@ -78,7 +78,7 @@ test('a repeated submission is merged and answered once, but the same text from 
 })
 
 test('a flood of submissions is rate-limited, but a visitor who spent time on the form can still submit', async (t) => {
-  const {deps, nobody} = await centreWithPortal(t)
+  const {deps, nobody} = await setUpCentreWithPortal(t)
   const {ticket} = (await nobody.getJson('/tell')).json()
   const statuses = []
   for (let at = 0; at < 8; at += 1)
@@ -90,7 +90,7 @@ test('a flood of submissions is rate-limited, but a visitor who spent time on th
 })
 
 test('a petitioner sees why a matter was not solved and where to go, and can give feedback once, which notifies the centre', async (t) => {
-  const {send, follow, take, head} = await centreWithPortal(t)
+  const {send, follow, take, head} = await setUpCentreWithPortal(t)
   const matter = await send()
   const {visitor, reference} = matter
   const answer = () => visitor.postJson('/tell/follow/helped', {reference, helped: 'no', comment: 'น้ำยังไม่มา'})

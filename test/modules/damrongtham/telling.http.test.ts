@@ -3,7 +3,7 @@ import {applyDemoMatterSteps} from '#example/damrongtham/matter-progress.ts'
 import {runComplianceCheck} from '#modules/compliance'
 import {consoleCaller} from '../../support/console.ts'
 import {setUpReferralOffice} from '../../support/damrongtham/links.ts'
-import {centreWithPortal} from '../../support/damrongtham/petitions.ts'
+import {setUpCentreWithPortal} from '../../support/damrongtham/petitions.ts'
 import {listInvalidFields} from '../../support/integrity/dockets.ts'
 
 const ours = {end: 'ours', nature: 'complaint', topic: 'ที่ทำกิน'}
@@ -12,7 +12,7 @@ const result = {what: 'result', way: 'phone', words: 'ซ่อมถนนแ�
 const nextOn = ({next}: {next: {name: string}[]}) => next.map(({name}) => name)
 
 test('triage can give advice and close a matter in one step, and directing a petitioner elsewhere requires naming the body', async (t) => {
-  const {matter, take, post, rowOf, deps, officer} = await centreWithPortal(t)
+  const {matter, take, post, rowOf, deps, officer} = await setUpCentreWithPortal(t)
   const one = await matter()
   const other = await matter()
   await take(one, 'sorting', {...ours, end: 'advised', words: 'ยื่นคำร้องที่ อบต.', way: 'in-person'})
@@ -26,7 +26,7 @@ test('triage can give advice and close a matter in one step, and directing a pet
 })
 
 test('triage suggests a handover for a topic assigned to HR, and keeping the matter requires a reason', async (t) => {
-  const {matter, take, post, officer} = await centreWithPortal(t)
+  const {matter, take, post, officer} = await setUpCentreWithPortal(t)
   const one = await matter({topic: ofOfficials})
   const {options} = (await officer.getJson(`${one.address}/sorting`)).json().form.fields.end
   t.is(options.find(({selected}: {selected: boolean}) => selected).value, 'hr')
@@ -36,7 +36,7 @@ test('triage suggests a handover for a topic assigned to HR, and keeping the mat
 })
 
 test('a result can be notified only after the agency’s answer is checked, and only once', async (t) => {
-  const {matter, take, post, head} = await centreWithPortal(t)
+  const {matter, take, post, head} = await setUpCentreWithPortal(t)
   const one = await matter()
   await one.put({state: 'answered'})
   t.is((await post(one, 'telling', result)).status, 409)
@@ -69,14 +69,14 @@ test('the notification form suggests the agency’s answer once the centre has a
 })
 
 test('a notification requires a channel that reaches the petitioner and a valid date', async (t) => {
-  const {matter, post} = await centreWithPortal(t)
+  const {matter, post} = await setUpCentreWithPortal(t)
   const one = await matter({petitionerKind: 'unnamed', replyWay: 'none'}, null)
   const refused = await post(one, 'telling', {what: 'progress', way: 'phone', onDay: '2027-01-03'})
   t.deepEqual(listInvalidFields(refused), ['way', 'onDay', 'words'])
 })
 
 test('a letter to a petitioner is archived as it was sent, and is printed with the address only after the petitioner’s identity is unlocked', async (t) => {
-  const {matter, take, officer, governor, contact, head, deps} = await centreWithPortal(t)
+  const {matter, take, officer, governor, contact, head, deps} = await setUpCentreWithPortal(t)
   const one = await matter({replyWay: 'letter'})
   await take(one, 'telling', {what: 'progress', way: 'letter', letter: 'มห 0017.1/9', words: 'ส่งช่างไปแล้ว'})
   const [letter = ''] =
@@ -95,7 +95,7 @@ test('a letter to a petitioner is archived as it was sent, and is printed with t
 })
 
 test('the head closes and reopens petitions, an officer closes requests for advice, and a petition awaiting an agency can be closed only as withdrawn', async (t) => {
-  const {matter, take, post, head, governor, rowOf} = await centreWithPortal(t)
+  const {matter, take, post, head, governor, rowOf} = await setUpCentreWithPortal(t)
   const one = await matter()
   const advice = await matter({nature: 'advice'})
   const solved = {outcome: 'solved', words: 'ซ่อมแล้ว'}
@@ -115,7 +115,7 @@ test('the head closes and reopens petitions, an officer closes requests for advi
 })
 
 test('closing as not solved after a result was notified requires a reason, an alternative body and a new notification', async (t) => {
-  const {matter, take, post, head, follow} = await centreWithPortal(t)
+  const {matter, take, post, head, follow} = await setUpCentreWithPortal(t)
   const one = await matter()
   await one.put({state: 'checked'})
   await take(one, 'telling', result)
@@ -126,7 +126,7 @@ test('closing as not solved after a result was notified requires a reason, an al
 })
 
 test('My work lists matters to triage, petitioners to notify with their due dates, and matters to close', async (t) => {
-  const {matter, head, officer, governor, take} = await centreWithPortal(t)
+  const {matter, head, officer, governor, take} = await setUpCentreWithPortal(t)
   const [, untold, done] = [await matter(), await matter(), await matter()]
   await untold.put({state: 'sent'})
   await done.put({state: 'checked'})
@@ -141,7 +141,7 @@ test('My work lists matters to triage, petitioners to notify with their due date
 })
 
 test('the reply and routing rules also check matters, and only readers of a matter see its results', async (t) => {
-  const {deps, matter, take, officer, as} = await centreWithPortal(t)
+  const {deps, matter, take, officer, as} = await setUpCentreWithPortal(t)
   const late = await matter({receivedOn: '2026-12-01'})
   const told = await matter()
   const silent = await matter({replyWay: 'none'})
@@ -172,7 +172,7 @@ test('the reply and routing rules also check matters, and only readers of a matt
 })
 
 test('the demo data reaches every outcome of a matter through the real actions', async (t) => {
-  const {deps, matter, rowOf} = await centreWithPortal(t)
+  const {deps, matter, rowOf} = await setUpCentreWithPortal(t)
   const ends = []
   for (const steps of [
     ['advised'],

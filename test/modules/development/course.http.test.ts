@@ -4,18 +4,18 @@ import {newId} from '#lib'
 import {findRootUnitId} from '#modules/compliance'
 import {nominateParticipants} from '#modules/development/course/course.actions.ts'
 import {openDuty} from '#modules/duties'
-import {atWorkStatus, leftService} from '#modules/personnel'
+import {atWorkStatus, leftServiceStatus} from '#modules/personnel'
 import {postAcceptedForm} from '../../support/committee/meetings.ts'
 import {courseInput, developmentRootPath, readDevelopmentPage} from '../../support/development/development.ts'
 import {quick} from '../../support/marks.ts'
-import {person} from '../../support/people.ts'
+import {createTestPerson} from '../../support/people.ts'
 import {
   cultureOfficeName,
   moveOfficialToUnit,
   postWithCurrentVersion,
   provinceName,
   setUpAppraisalOffice,
-  treasury,
+  treasuryOfficeName,
 } from '../../support/performance/appraisals.ts'
 
 async function planned(t: ExecutionContext, more = {}) {
@@ -56,7 +56,7 @@ quick(test)(
     const {deps, id, address: path, hr, official, colleague, file, fields} = await planned(t)
     await moveOfficialToUnit(deps, official.id, id(cultureOfficeName), '2027-04-03')
     await postAcceptedForm(t, hr, `${path}/participants`, {names: 'วีระ ขยันยิ่ง\nมานะ อดทน'})
-    t.is((await readDevelopmentPage(hr, path)).rows[1].unit, treasury, 'where he worked then')
+    t.is((await readDevelopmentPage(hr, path)).rows[1].unit, treasuryOfficeName, 'where he worked then')
     t.regex((await hr.get('/')).text, /บันทึกผลการอบรม/)
     t.regex((await readDevelopmentPage(hr, `${path}/results`)).lead, /ทีมงานที่ดี/, 'Today links straight to this form')
     const [mana = '', wira = ''] = await fields()
@@ -84,7 +84,7 @@ quick(test)(
 test('no one records their own result, and a course already entered in a personnel file is not added twice', async (t) => {
   const {deps, nobody, id, address: path, hr, official, colleague, file, fields} = await planned(t)
   await deps.db.updateTable('account').set({officialId: null}).where('officialId', '=', official.id).execute()
-  const own = await person(deps, {roles: ['hr-officer'], unitId: id(provinceName), officialId: official.id})
+  const own = await createTestPerson(deps, {roles: ['hr-officer'], unitId: id(provinceName), officialId: official.id})
   const typed = {course: 'ทีมงานที่ดี', trainingKind: 'seminar', validFrom: '1/4/2570'}
   await postAcceptedForm(t, hr, `/personnel/officials/${colleague.id}/entries/training`, typed)
   await postAcceptedForm(t, hr, `${path}/participants`, {names: 'วีระ ขยันยิ่ง\nมานะ อดทน'})
@@ -133,7 +133,7 @@ test('a closed year accepts no new course, participant or budget, but its result
 
 test('nominating participants checks the permission before it looks up any name', async (t) => {
   const {address, deps} = await planned(t)
-  const {caller} = await person(deps, {roles: ['governor'], unitId: await findRootUnitId(deps.db)})
+  const {caller} = await createTestPerson(deps, {roles: ['governor'], unitId: await findRootUnitId(deps.db)})
   const naming = transact(deps, caller, (tx) =>
     nominateParticipants(tx, String(address.split('/').at(-1)), [], 'ไม่มี ตัวตน'),
   )
@@ -155,13 +155,13 @@ test('a past year’s report counts the staff as of its last day, and mentions c
   await deps.db.updateTable('officialEntry').set({validFrom: '2026-04-01'}).where('kind', '=', 'training').execute()
   for (const [validFrom, status] of [
     [null, atWorkStatus],
-    ['2026-10-01', leftService],
+    ['2026-10-01', leftServiceStatus],
   ] as const)
     await deps.db
       .insertInto('officialStatus')
       .values({id: newId(), officialId: official.id, validFrom, status, pending: 0, recordedAt: deps.clock.now()})
       .execute()
-  await deps.db.updateTable('official').set({status: leftService}).where('id', '=', official.id).execute()
+  await deps.db.updateTable('official').set({status: leftServiceStatus}).where('id', '=', official.id).execute()
   const {text} = await hr.getJson(`${developmentRootPath}/report/print?year=2569`)
   t.regex(text, /30 ก\.ย\. 2569 จำนวน \d+ คน ได้รับการพัฒนา 1 คน/)
   t.regex(text, /ไม่รวม 1 หลักสูตร/)

@@ -9,10 +9,10 @@ import {
   normaliseDecorationName,
 } from '#modules/development/decoration/eligibility.ts'
 import {type Career, decorationNames, levelsByPositionType, positionTypes} from '#modules/personnel'
-import {parseFields, tickFields} from '#web'
+import {bulkSelectionFields, parseFields} from '#web'
 import {readCleanTable} from '../../support/formats/table-forms.ts'
 import {quick} from '../../support/marks.ts'
-import {person} from '../../support/people.ts'
+import {createTestPerson} from '../../support/people.ts'
 import {setUpPersonnelOrderOffice} from '../../support/personnel/hr-desk.ts'
 import {insertOfficialFromForm, postOfficialCorrection} from '../../support/personnel/official-form.ts'
 import {insertTestOfficial} from '../../support/personnel/officials.ts'
@@ -159,8 +159,8 @@ test('a read-only user gets 403 before the nomination form is validated', async 
 
 test('the action that advances nominations rejects a read-only user', async (t) => {
   const {deps, treasury} = await setUpPersonnelOrderOffice(t)
-  const {caller} = await person(deps, {roles: ['agency-hr-clerk'], unitId: treasury})
-  const all = parseFields(tickFields, {all: 'yes', total: '1'})
+  const {caller} = await createTestPerson(deps, {roles: ['agency-hr-clerk'], unitId: treasury})
+  const all = parseFields(bulkSelectionFields, {all: 'yes', total: '1'})
   const advancing = transact(deps, caller, (tx) => applyDecorationBulkAction(tx, {year: 2570, view: 'reach'}, all))
   t.like(await t.throwsAsync(advancing), {kind: 'forbidden'})
 })

@@ -3,7 +3,7 @@ import type {Deps} from '#core'
 import {newId} from '#lib'
 import {findRootUnitId} from '#modules/compliance'
 import {countDevelopmentNeeds} from '#modules/development/year/year.store.ts'
-import {atWorkStatus, leftService} from '#modules/personnel'
+import {atWorkStatus, leftServiceStatus} from '#modules/personnel'
 import {postAcceptedForm} from '../../support/committee/meetings.ts'
 import {
   courseInput,
@@ -16,10 +16,10 @@ async function retire({db, clock}: Deps, officialId: string, goneOn: string) {
   const row = {officialId, pending: 0, recordedAt: clock.now()}
   const statuses = [
     {...row, id: newId(), validFrom: null, status: atWorkStatus},
-    {...row, id: newId(), validFrom: goneOn, status: leftService},
+    {...row, id: newId(), validFrom: goneOn, status: leftServiceStatus},
   ]
   await db.insertInto('officialStatus').values(statuses).execute()
-  await db.updateTable('official').set({status: leftService}).where('id', '=', officialId).execute()
+  await db.updateTable('official').set({status: leftServiceStatus}).where('id', '=', officialId).execute()
 }
 
 for (const [goneOn, expected] of [

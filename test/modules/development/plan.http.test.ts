@@ -12,7 +12,7 @@ import {
   teamworkCompetency,
 } from '../../support/development/development.ts'
 import {quick} from '../../support/marks.ts'
-import {person} from '../../support/people.ts'
+import {createTestPerson} from '../../support/people.ts'
 import {
   cultureOfficeName,
   moveOfficialToUnit,
@@ -20,7 +20,7 @@ import {
   provinceName,
   runJobsOrFail,
   setUpAppraisalOffice,
-  treasury,
+  treasuryOfficeName,
 } from '../../support/performance/appraisals.ts'
 import {insertTestOfficial} from '../../support/personnel/officials.ts'
 
@@ -175,14 +175,14 @@ test('concurrent requests to create the same individual or annual plan create on
 
 test('an HR officer can neither record the signatures on their own plan nor settle its activities', async (t) => {
   const {deps, id, colleague} = await setUpAppraisalOffice(t)
-  const {caller} = await person(deps, {
+  const {caller} = await createTestPerson(deps, {
     roles: ['hr-officer'],
     unitId: id(provinceName),
-    officialId: await insertTestOfficial(deps, id(treasury)),
+    officialId: await insertTestOfficial(deps, id(treasuryOfficeName)),
   })
   const may = (officialId: string | null) =>
     (['transcribe', 'settle'] as const).map((action) =>
-      can(caller.ability, action, individualPlanSubject, {unitId: id(treasury), officialId}),
+      can(caller.ability, action, individualPlanSubject, {unitId: id(treasuryOfficeName), officialId}),
     )
   t.deepEqual(may(colleague.id), [true, true])
   t.deepEqual(may(caller.actor.officialId), [false, false])

@@ -5,9 +5,9 @@ import {loadChecklist} from '#modules/duties/list/list.ts'
 import {openDuty} from '#modules/duties/year/year.actions.ts'
 import {runJobs, scheduleJob} from '#services/jobs'
 import {bangkokDay} from '#thai'
-import {auditOffice} from '../../support/audit/audit-office.ts'
+import {setUpAuditOffice} from '../../support/audit/audit-office.ts'
 import {consoleCaller} from '../../support/console.ts'
-import {controlOffice, readControlSection} from '../../support/control/control.ts'
+import {readControlSection, setUpInternalControlOffice} from '../../support/control/control.ts'
 import {courseInput, developmentRootPath} from '../../support/development/development.ts'
 import {setUpYearlyDutiesOffice} from '../../support/duties/duties.ts'
 import {openReleasedDatabase, upgradeTestDatabase} from '../../support/released.ts'
@@ -89,7 +89,7 @@ test('the development plan item is completed once the plan has aims and a course
 })
 
 async function governorsOffice(t: ExecutionContext) {
-  const office = await controlOffice(t, await auditOffice(t, {today: '2026-12-10'}))
+  const office = await setUpInternalControlOffice(t, await setUpAuditOffice(t, {today: '2026-12-10'}))
   const {deps, id} = office
   const open = async (kind: DutyKind, fiscalYear: number) =>
     transact(deps, await consoleCaller(deps), (tx) =>

@@ -1,12 +1,12 @@
 import test from 'ava'
 import {setUpYearlyDutiesOffice} from '../../support/duties/duties.ts'
-import {person} from '../../support/people.ts'
+import {createTestPerson} from '../../support/people.ts'
 import {loadModuleResponsibilities, setRetirementDate} from '../../support/personnel/leaving.ts'
 import {insertTestOfficial} from '../../support/personnel/officials.ts'
 
 test('a retiring official cannot be assigned an item due after retirement, and their open items pass to a successor', async (t) => {
   const {deps, agency, hr, head, year} = await setUpYearlyDutiesOffice(t)
-  const owner = await person(deps, {roles: [], officialId: await insertTestOfficial(deps, agency)})
+  const owner = await createTestPerson(deps, {roles: [], officialId: await insertTestOfficial(deps, agency)})
   await setRetirementDate(deps, owner, '2027-10-01')
   const {address, item} = await year('ethics')
   const {id, code} = await deps.db.selectFrom('dutyItem').selectAll().executeTakeFirstOrThrow()

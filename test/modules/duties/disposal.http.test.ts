@@ -14,7 +14,7 @@ import {onceOf} from '../../support/database.ts'
 import {setUpYearlyDutiesOffice} from '../../support/duties/duties.ts'
 import {postDisclosureLink, publishReadyDisclosures} from '../../support/duties/openness.ts'
 import {setUpPmqaYear} from '../../support/duties/pmqa.ts'
-import {exampleProvince, seeded} from '../../support/example.ts'
+import {createSeededTestDeps, exampleProvince} from '../../support/example.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {listBrokenPages} from '../../support/page-faults.ts'
 import {signedInClient} from '../../support/people.ts'
@@ -199,7 +199,7 @@ onceOf(test)(
   'the example province’s pages still open after its duty years, gifts, advice and plans are destroyed',
   async (t) => {
     t.timeout(240_000)
-    const deps = await seeded(t, exampleProvince)
+    const deps = await createSeededTestDeps(t, exampleProvince)
     const nobody = await serve(t, deps)
     const as = (account: string) => signedInClient(deps, nobody, account)
     const head = await as('hr-head')

@@ -8,7 +8,7 @@ import type {Client, TestResponse} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
 import {setUpYearlyDutiesOffice} from '../../support/duties/duties.ts'
 import {quick} from '../../support/marks.ts'
-import {person} from '../../support/people.ts'
+import {createTestPerson} from '../../support/people.ts'
 import {countQueries} from '../../support/queries.ts'
 import {submitWithReason} from '../../support/retype.ts'
 import {sampleFileBytes} from '../../support/services/files.ts'
@@ -230,7 +230,7 @@ test('everyone in the province can read an item, but only its owner and the role
   const own = await duty.item('ก')
   const other = await duty.item('ข')
   await hr.postJson(`${duty.address}/owners`, {items: [own.id], ownerId: head.accountId})
-  const outsider = nobody.as((await person(deps, {roles: ['administrator']})).cookie)
+  const outsider = nobody.as((await createTestPerson(deps, {roles: ['administrator']})).cookie)
   const statuses = async (who: Client) => [
     (await who.get(duty.address)).status,
     (await who.post(`${own.address}/link`, link)).status,

@@ -1,5 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
-import {wordingPath} from '#services/documents/paths.ts'
+import {editDocumentWordingPath} from '#services/documents/paths.ts'
 import {setUpYearlyDutiesOffice} from '../../support/duties/duties.ts'
 import {readFormModel, readPmqaPanel} from '../../support/duties/pmqa.ts'
 import {postExpectingRedirect} from '../../support/performance/agreements.ts'
@@ -89,7 +89,7 @@ test('a report cannot be signed on screen after its records have changed, and is
 for (const kind of ['plan', 'report']) {
   test(`the ${kind} is signed in the office's wording, and has a Word file`, async (t) => {
     const {hr, governor, duty, at, send, decide, printed} = await ethicsOffice(t)
-    const editor = wordingPath(`ethics-${kind}-request`, duty.id)
+    const editor = editDocumentWordingPath(`ethics-${kind}-request`, duty.id)
     const {fields, version} = await readFormModel(hr, editor)
     await postExpectingRedirect(t, hr, editor, {
       wording: `${fields.wording.value}\nถ้อยคำของจังหวัด`,

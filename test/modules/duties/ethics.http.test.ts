@@ -8,7 +8,7 @@ import type {Client} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
 import {setUpYearlyDutiesOffice} from '../../support/duties/duties.ts'
 import {quick} from '../../support/marks.ts'
-import {person} from '../../support/people.ts'
+import {createTestPerson} from '../../support/people.ts'
 import {insertTestOfficial} from '../../support/personnel/officials.ts'
 import {setRecordsBeginDate} from '../../support/services/live.ts'
 
@@ -28,9 +28,9 @@ async function office(t: ExecutionContext) {
   const duty = await all.year('ethics', 2569)
   const at = `/duties/ethics/years/${duty.id}`
   await all.hr.postJson(`${at}/responsible`, {responsible: 'กลุ่มงานบริหารทรัพยากรบุคคล'})
-  async function official(more: Parameters<typeof person>[1] = {}) {
+  async function official(more: Parameters<typeof createTestPerson>[1] = {}) {
     const id = await insertTestOfficial(deps, agency)
-    return Object.assign(nobody.as((await person(deps, {officialId: id, ...more})).cookie), {id})
+    return Object.assign(nobody.as((await createTestPerson(deps, {officialId: id, ...more})).cookie), {id})
   }
   return {...all, duty, at, official, report: async () => (await all.head.get(`${at}/report`)).text}
 }

@@ -1,5 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
-import {createLinkedForm} from '../../duties/linked-form.ts'
+import {createFormSubmitterForLink} from '../../duties/linked-form.ts'
 import {checkAndListRuleResults, setToday} from '../../duties/scenarios.ts'
 import {setUpYearlyDutiesOffice} from '../../support/duties/duties.ts'
 import {postDisclosureLink} from '../../support/duties/openness.ts'
@@ -25,14 +25,14 @@ test('the disclosure deadline is checked against a web link’s corrected public
   const late = await result()
   t.like(late, {state: 'late'})
   const {mend} = (await hr.getJson(`/compliance/results/${late?.id}`)).json()
-  await createLinkedForm(t, hr, mend.href).send({publishedOn: '2027-04-30', reason})
+  await createFormSubmitterForLink(t, hr, mend.href).send({publishedOn: '2027-04-30', reason})
   t.is(await postDisclosureLink(hr, address, 'https://www.example.org/new'), 200)
   t.like(await result(), {state: 'met'})
 })
 
 test('an unpublished disclosure item avoids a breach only if it was waived by the publication deadline', async (t) => {
   const {hr, address, result} = await overdueItem(t)
-  const waiver = createLinkedForm(t, hr, `${address}/waiver`)
+  const waiver = createFormSubmitterForLink(t, hr, `${address}/waiver`)
   await waiver.send({reason})
   t.like(await result(), {outcome: 'breached'})
   await waiver.send({waivedOn: '2027-04-30'})

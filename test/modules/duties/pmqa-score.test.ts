@@ -3,7 +3,7 @@ import fc from 'fast-check'
 import {
   calculatePmqaItemScore,
   calculatePmqaTotals,
-  exactScore,
+  createScoreFraction,
   findPmqaBand,
   roundToHundredths,
   toIndicatorScore,
@@ -23,7 +23,10 @@ test('criteria met at one level add to the score only if all criteria of the low
 })
 
 test('the overall score is the mean of the categories, however many items they have', (t) => {
-  const others = [340, 310, 300, 325, 355, 290].map((score, at) => ({category: at + 2, score: exactScore(score)}))
+  const others = [340, 310, 300, 325, 355, 290].map((score, at) => ({
+    category: at + 2,
+    score: createScoreFraction(score),
+  }))
   const {categories, overall} = calculatePmqaTotals([...worked.map((score) => ({category: 1, score})), ...others])
   t.deepEqual([categories.get(1), overall, findPmqaBand(levels, overall)?.name], [33_542, 32_220, 'Basic'])
 })

@@ -5,7 +5,7 @@ import {buildChecklistWarningNotes} from '#modules/duties/list/warning.ts'
 import {pmqaApproval} from '#modules/duties/pmqa/pmqa.paper.ts'
 import {setUpPmqaYear} from '../../support/duties/pmqa.ts'
 import {postExpectingRedirect} from '../../support/performance/agreements.ts'
-import {addedSentence, addSentenceViaWordingEditor} from '../../support/services/form-wording.ts'
+import {addedWordingSentencePattern, addSentenceViaWordingEditor} from '../../support/services/form-wording.ts'
 import {printedText} from '../../support/services/wording.ts'
 
 test('the PMQA memorandum is approved in the office’s wording, and the signer is warned of an unconfirmed checklist', async (t) => {
@@ -14,7 +14,7 @@ test('the PMQA memorandum is approved in the office’s wording, and the signer 
   await step('review')
   await decide('approve')
   const {id} = await deps.db.selectFrom('decision').select('id').executeTakeFirstOrThrow()
-  t.regex(await printedText(hr, `/decisions/${id}/print`), addedSentence)
+  t.regex(await printedText(hr, `/decisions/${id}/print`), addedWordingSentencePattern)
   t.is((await hr.get(editor)).status, 409)
   t.regex(buildChecklistWarningNotes(await dutyById(deps.db, year.id), translator('en'))[0]?.forSigner ?? '', /^[ก-๎]/)
 })

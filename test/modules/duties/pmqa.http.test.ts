@@ -9,7 +9,7 @@ import {pmqaRuleSubject} from '#modules/duties/pmqa/rule-subject.ts'
 import {formatDay} from '#thai'
 import shipped from '../../../rules/duties/pmqa/2569.json' with {type: 'json'}
 import {pmqaAnswerTexts, readFormModel, readPmqaPanel, setUpPmqaYear} from '../../support/duties/pmqa.ts'
-import {inLibreOffice, renderWordPages} from '../../support/formats/word.ts'
+import {renderWordPages, testIfLibreOfficeInstalled} from '../../support/formats/word.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {quick} from '../../support/marks.ts'
 import {postExpectingRedirect} from '../../support/performance/agreements.ts'
@@ -261,7 +261,7 @@ test('the PMQA score is copied to the province’s performance agreement without
   t.like(await result(), {value: 3_222_000, score: 5_555_000})
 })
 
-inLibreOffice(test)('answers of maximum length fit on two pages in LibreOffice', async (t) => {
+testIfLibreOfficeInstalled(test)('answers of maximum length fit on two pages in LibreOffice', async (t) => {
   t.timeout(180_000)
   const {deps, hr, year, answer, bySystem} = await setUpPmqaYear(t)
   const prose = 'จังหวัดกำหนดแนวทางและมอบหมายหน่วยงานรายงานผลการดำเนินงานตามแผนทุกไตรมาส '.repeat(40)

@@ -1,11 +1,11 @@
 import test from 'ava'
 import {serve} from '../../support/app.ts'
-import {exampleProvince, seeded} from '../../support/example.ts'
+import {createSeededTestDeps, exampleProvince} from '../../support/example.ts'
 import {signedInClient} from '../../support/people.ts'
 
 test('the example province has twelve dockets, each in its expected status and readable by the users that the guide names', async (t) => {
   t.timeout(120_000)
-  const deps = await seeded(t, exampleProvince)
+  const deps = await createSeededTestDeps(t, exampleProvince)
   const nobody = await serve(t, deps)
   const as = (account: string) => signedInClient(deps, nobody, account)
   const head = await as('hr-head')

@@ -1,5 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
-import {scan} from '../../support/moving-in/case.ts'
+import {signedScanUpload} from '../../support/moving-in/case.ts'
 import {setUpEmptyInstallation} from '../../support/new-office.ts'
 import {insertTestOfficial} from '../../support/personnel/officials.ts'
 
@@ -57,7 +57,7 @@ test('for a complaint about the governor, the deputy’s paper signature is acce
   const {id, version} = await deps.db.selectFrom('decision').selectAll().executeTakeFirstOrThrow()
   const pen = {signedOn: '25/1/2570', outcome: 'approve', version: String(version)}
   const sign = async (fields: object) =>
-    (await hr.upload(`/decisions/${id}/paper`, {...pen, ...fields}, {...scan, field: 'scan'})).status
+    (await hr.upload(`/decisions/${id}/paper`, {...pen, ...fields}, {...signedScanUpload, field: 'scan'})).status
   t.is(await sign({signer: governorId}), 422)
   t.is(await sign({signer: 'typed', signerName: governor}), 422)
   t.is(await sign({signer: deputyId}), 303)
@@ -68,7 +68,7 @@ test('the governor cannot be recorded as the signer in a complaint about the gov
   const form = await complain({against: 'ผู้ว่าฯ'})
   await register()
   const record = async (signer: string) =>
-    (await hr.upload(`${form}?paper=1`, {...screening, onDay: '5/1/2570', signer}, scan)).status
+    (await hr.upload(`${form}?paper=1`, {...screening, onDay: '5/1/2570', signer}, signedScanUpload)).status
   t.is(await record(`นาย${governor}`), 422)
   t.is(await record('ผู้ว่าราชการจังหวัดยโสธร'), 422)
   t.is(await record(`${deputy} รักษาราชการแทนผู้ว่าราชการจังหวัด`), 303)

@@ -3,11 +3,11 @@ import {can} from '#core'
 import {newId} from '#lib'
 import {buildAccountActor} from '#services/accounts'
 import {writeFixture} from '../../support/audit/findings.ts'
-import {exampleProvince, seeded} from '../../support/example.ts'
-import {person} from '../../support/people.ts'
+import {createSeededTestDeps, exampleProvince} from '../../support/example.ts'
+import {createTestPerson} from '../../support/people.ts'
 
 test('a case’s approval request is hidden from users barred by account or personnel file, and from its submitter once they are no longer assigned', async (t) => {
-  const deps = await seeded(t, exampleProvince)
+  const deps = await createSeededTestDeps(t, exampleProvince)
   const paper = await deps.db
     .selectFrom('decision')
     .innerJoin('docketStep', 'docketStep.id', 'decision.subjectId')
@@ -20,10 +20,10 @@ test('a case’s approval request is hidden from users barred by account or pers
     .where('id', 'not in', deps.db.selectFrom('account').select('officialId').where('officialId', 'is not', null))
     .orderBy('id', 'desc')
     .executeTakeFirstOrThrow()
-  const byAccount = await person(deps)
-  const byFile = await person(deps, {officialId})
-  const proposer = await person(deps)
-  const other = await person(deps)
+  const byAccount = await createTestPerson(deps)
+  const byFile = await createTestPerson(deps, {officialId})
+  const proposer = await createTestPerson(deps)
+  const other = await createTestPerson(deps)
   await writeFixture(deps, async (db) => {
     const own = {...bar, docketId: paper.docketId, liftedReason: null, accountId: null, officialId: null}
     const bars = [{accountId: byAccount.accountId}, {officialId}].map((whose) => ({...own, ...whose, id: newId()}))

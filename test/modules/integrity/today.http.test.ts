@@ -1,12 +1,12 @@
 import test from 'ava'
 import {serve} from '../../support/app.ts'
-import {exampleProvince, seeded} from '../../support/example.ts'
+import {createSeededTestDeps, exampleProvince} from '../../support/example.ts'
 import {signedInClient} from '../../support/people.ts'
 
 type Row = {label: string; note: string; href: string; when?: string}
 
 test('the Today page shows an overdue inquiry as a task to the case manager, and only as a count to the governor', async (t) => {
-  const deps = await seeded(t, exampleProvince)
+  const deps = await createSeededTestDeps(t, exampleProvince)
   const nobody = await serve(t, deps)
   async function cardsOf(account: string) {
     const page = (await (await signedInClient(deps, nobody, account)).getJson('/')).json()

@@ -6,9 +6,9 @@ import {revokeGrant} from '#services/accounts/role-grant/role-grant.actions.ts'
 import {runJobs} from '#services/jobs'
 import {confirmMandate, recordMandate} from '#services/mandates'
 import type {Client} from '../../support/app.ts'
-import {type Colleague, docketOffice} from '../../support/integrity/dockets.ts'
-import {person} from '../../support/people.ts'
-import {findDocketFormUrl, planDocketGuardJob, setCurrentDay, takeOverAccount} from '../../support/secrecy.ts'
+import {docketOffice, type TestOfficialClient} from '../../support/integrity/dockets.ts'
+import {createTestPerson} from '../../support/people.ts'
+import {findDocketFormUrl, scheduleDocketGuardJob, setCurrentDay, takeOverAccount} from '../../support/secrecy.ts'
 import {createCookieBrowser, startTestIdentityProvider} from '../../support/services/provider.ts'
 
 const reason = {reason: 'โทรสอบถามเจ้าตัวแล้ว'}
@@ -17,19 +17,19 @@ const statusOf = async (who: Client, path: string) => (await who.get(path)).stat
 async function changing(t: ExecutionContext) {
   const office = await docketOffice(t)
   const {deps, province, bySystem, colleague, governor} = office
-  const second = await person(deps, {roles: ['governor'], unitId: province, name: 'ผู้ยืนยัน'})
+  const second = await createTestPerson(deps, {roles: ['governor'], unitId: province, name: 'ผู้ยืนยัน'})
   await deps.db.deleteFrom('roleGrant').where('accountId', '=', second.accountId).execute()
-  async function appoint({accountId}: Colleague, role: Role, fromDay = '2027-01-01') {
+  async function appoint({accountId}: TestOfficialClient, role: Role, fromDay = '2027-01-01') {
     const grant = {role, scopeKind: 'unit', scopeId: province, fromDay, toDay: null, reason: 'คำสั่ง'}
     const id = await bySystem((tx) => grantRole(tx, accountId, grant))
     await transact(deps, second.caller, (tx) => confirmGrant(tx, id, {version: 1}))
   }
-  async function dismiss({accountId}: Colleague) {
+  async function dismiss({accountId}: TestOfficialClient) {
     const grant = deps.db.selectFrom('roleGrant').selectAll().where('accountId', '=', accountId)
     const {id, version} = await grant.executeTakeFirstOrThrow()
     await bySystem((tx) => revokeGrant(tx, id, {version, reason: 'ย้าย', orderNumber: '1/2570'}))
   }
-  async function standIn({accountId}: Colleague, kind: 'acting-for' | 'delegated', of = 'governor') {
+  async function standIn({accountId}: TestOfficialClient, kind: 'acting-for' | 'delegated', of = 'governor') {
     const order = {
       orderNumber: '1/2570',
       orderedOn: '2027-01-01',
@@ -91,7 +91,7 @@ test('an open docket moves to another case manager while the head of HR position
   const next = await colleague('ใหม่ มารับ')
   await appoint(next, 'hr-head', '2027-01-16')
   setCurrentDay(deps, '2027-01-16')
-  await planDocketGuardJob(deps)
+  await scheduleDocketGuardJob(deps)
   await runJobs(deps)
   t.deepEqual([await statusOf(next, address), await statusOf(chief, address)], [200, 404])
 })
@@ -100,7 +100,7 @@ test('recording a relative in either person’s personnel file excludes that rel
   const {docket, head, officer, accused, colleague} = await changing(t)
   const clerk = await colleague('ทะเบียน ประวัติ', ['hr-head'])
   const {address} = await docket()
-  const kin = async (of: Colleague, {name: relative}: Colleague) => {
+  const kin = async (of: TestOfficialClient, {name: relative}: TestOfficialClient) => {
     const entry = {kinship: 'sibling', relative, neededFor: 'investigator', basis: 'แจ้งเอง'}
     t.is((await clerk.post(`/personnel/officials/${of.officialId}/entries/family`, entry)).status, 303)
   }
@@ -173,7 +173,7 @@ test('an account linked to an official after their assignment opens no docket un
   const {address: path, page} = await docket()
   await head.postJson(`${path}/duties/new`, {official: member.name})
   t.is(findDocketFormUrl(await page(), 'admission'), '')
-  const made = await person(deps)
+  const made = await createTestPerson(deps)
   t.is((await admin.post(`/accounts/${made.accountId}/person`, {officialId: member.officialId})).status, 303)
   t.is(await statusOf(nobody.as(made.cookie), path), 404)
   await head.postJson(findDocketFormUrl(await page(), 'admission'), reason)
@@ -188,7 +188,7 @@ test('an officer loses a docket on leaving the HR group, and any assignee on lea
   await deps.db.updateTable('official').set({status: 'พ้นจากราชการ'}).where('id', '=', left.officialId).execute()
   await dismiss(officer)
   t.is(await statusOf(officer, path), 404)
-  await planDocketGuardJob(deps)
+  await scheduleDocketGuardJob(deps)
   await runJobs(deps)
   t.is(await statusOf(left, path), 404)
 })
@@ -200,7 +200,7 @@ test('an officer whose HR role expired yesterday cannot open a docket until reas
   t.is(await statusOf(officer, path), 200)
   setCurrentDay(deps, '2027-01-16')
   t.is(await statusOf(officer, path), 404, 'before any job has run')
-  await planDocketGuardJob(deps)
+  await scheduleDocketGuardJob(deps)
   await runJobs(deps)
   await head.postJson(`${path}/duties/new`, {official: officer.name})
   await deps.db.updateTable('docketDuty').set({recordedAt: '2027-01-16T03:00:00.000Z'}).execute()

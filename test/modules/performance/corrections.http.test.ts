@@ -1,7 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import {postAcceptedForm} from '../../support/committee/meetings.ts'
 import {scoreAndReviewAppraisal, setUpAppraisalScreeningCommittee} from '../../support/integrity/screening.ts'
-import {person} from '../../support/people.ts'
+import {createTestPerson} from '../../support/people.ts'
 import {
   loadOfficialAppraisal,
   openTestAppraisalRound,
@@ -9,7 +9,7 @@ import {
   provinceName,
   runJobsOrFail,
   setUpAppraisalOffice,
-  treasury,
+  treasuryOfficeName,
   uniformLevelsInput,
 } from '../../support/performance/appraisals.ts'
 
@@ -94,7 +94,11 @@ test('a screening committee’s opinion can be withdrawn, and the decision on it
   t.regex((await opinion()).answered, /ให้ตรวจหลักฐาน/)
   t.is((await secretary.post(withdraw, {reason})).status, 403)
   await deps.db.updateTable('account').set({officialId: null}).where('officialId', '=', official.id).execute()
-  const himself = await person(deps, {roles: ['hr-officer'], unitId: office.id(provinceName), officialId: official.id})
+  const himself = await createTestPerson(deps, {
+    roles: ['hr-officer'],
+    unitId: office.id(provinceName),
+    officialId: official.id,
+  })
   t.is((await nobody.as(himself.cookie).post(withdraw, {reason})).status, 403)
   await postAcceptedForm(t, hr, withdraw, {reason})
   t.is(await opinion(), undefined)
@@ -105,8 +109,18 @@ test('withdrawing a unit’s wrongly named appraiser restores the previous appra
   const {deps, hr, clerk, id, official, colleague} = office
   await openTestAppraisalRound(t, office)
   const path = '/appraisal/assessors'
-  await postAcceptedForm(t, hr, path, {unitId: id(treasury), reason, fromDay: '1/10/2569', assessor: 'มานะ อดทน'})
-  await postAcceptedForm(t, hr, path, {unitId: id(treasury), reason, fromDay: '1/12/2569', assessor: 'ชูใจ รักวัฒนธรรม'})
+  await postAcceptedForm(t, hr, path, {
+    unitId: id(treasuryOfficeName),
+    reason,
+    fromDay: '1/10/2569',
+    assessor: 'มานะ อดทน',
+  })
+  await postAcceptedForm(t, hr, path, {
+    unitId: id(treasuryOfficeName),
+    reason,
+    fromDay: '1/12/2569',
+    assessor: 'ชูใจ รักวัฒนธรรม',
+  })
   await runJobsOrFail(t, deps)
   const [{withdraw}] = (await hr.getJson(path)).json().items
   t.is((await clerk.post(withdraw, {reason})).status, 403)

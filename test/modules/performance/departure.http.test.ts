@@ -2,8 +2,8 @@ import test, {type ExecutionContext} from 'ava'
 import {Refusal} from '#lib'
 import type {Client} from '../../support/app.ts'
 import {postAcceptedForm} from '../../support/committee/meetings.ts'
-import {clientForAccountId, person} from '../../support/people.ts'
-import {agreementIndicatorInputs, agreementOffice} from '../../support/performance/agreements.ts'
+import {clientForAccountId, createTestPerson} from '../../support/people.ts'
+import {agreementIndicatorInputs, setUpAgreementOffice} from '../../support/performance/agreements.ts'
 import {
   appraisalIndicatorInput,
   cultureOfficeName,
@@ -11,7 +11,7 @@ import {
   openTestAppraisalRound,
   postWithCurrentVersion,
   setUpAppraisalOffice,
-  treasury,
+  treasuryOfficeName,
   uniformLevelsInput,
 } from '../../support/performance/appraisals.ts'
 import {buildTestResponsibilityHolder, setUpDepartures} from '../../support/personnel/departures.ts'
@@ -52,7 +52,7 @@ test('a retired head’s unscored appraisals go to the superior and then to the 
   t.is((await (await signIn(head)).get(scored)).status, 404)
   await night()
   t.regex((await governor.get('/appraisals/to-assess')).text, /วีระ/)
-  await move(otherHead.id, id(treasury), '5/4/2570')
+  await move(otherHead.id, id(treasuryOfficeName), '5/4/2570')
   await night()
   await score(otherHead.client, official)
   t.notRegex((await hr.get(`${(await form(official)).address}/print`)).text, /สมศรี/)
@@ -110,7 +110,7 @@ test('an appraiser’s work can be handed over after the appraiser has left, but
 
 test('a unit’s appraiser can be replaced from a given date or removed on leaving, which also changes who can read the staff’s development plans', async (t) => {
   const {head, otherHead, official, colleague, hr, id, leave, night, kind} = await endedRound(t)
-  const naming = {unitId: id(treasury), assessor: 'ชูใจ รักวัฒนธรรม', fromDay: '1/4/2570', reason: 'มอบหมาย'}
+  const naming = {unitId: id(treasuryOfficeName), assessor: 'ชูใจ รักวัฒนธรรม', fromDay: '1/4/2570', reason: 'มอบหมาย'}
   await postAcceptedForm(t, hr, '/appraisal/assessors', naming)
   const plan = await postAcceptedForm(t, official.client, '/duties/development/plans')
   const from = buildTestResponsibilityHolder(otherHead.id)
@@ -129,7 +129,7 @@ test('a unit’s appraiser can be replaced from a given date or removed on leavi
 })
 
 test('an indicator of a signed agreement can be reassigned, and its owner loses access on moving to another unit', async (t) => {
-  const office = await agreementOffice(t)
+  const office = await setUpAgreementOffice(t)
   const {deps, unitId, hr, clerk, id} = office
   const {kind, move} = await setUpDepartures(t, office, hr.client)
   await office.signed()
@@ -138,7 +138,7 @@ test('an indicator of a signed agreement can be reassigned, and its owner loses 
   const path = `/indicators/${row.id}`
   const from = buildTestResponsibilityHolder(await insertTestOfficial(deps, unitId, {firstName: 'วีระ'}))
   const to = buildTestResponsibilityHolder(await insertTestOfficial(deps, unitId, {firstName: 'มานะ'}))
-  const successor = hr.client.as((await person(deps, {officialId: to.officialId})).cookie)
+  const successor = hr.client.as((await createTestPerson(deps, {officialId: to.officialId})).cookie)
   const input = {owner: 'วีระ ใจดี', reason: 'มอบหมายงาน'}
   t.true((await hr.client.get(path)).text.includes(`${path}/owner`))
   t.is((await hr.client.get(`${path}/owner`)).status, 200)
@@ -159,7 +159,7 @@ test('an indicator of a signed agreement can be reassigned, and its owner loses 
  * it.
  */
 async function draftOfPredecessor(t: ExecutionContext) {
-  const office = await agreementOffice(t)
+  const office = await setUpAgreementOffice(t)
   const {deps, hr, unitId} = office
   const {leave} = await setUpDepartures(t, office, hr.client)
   const former = await insertTestOfficial(deps, unitId, {firstName: 'เกษม'})

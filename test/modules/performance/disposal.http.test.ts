@@ -9,7 +9,7 @@ import {postAcceptedForm} from '../../support/committee/meetings.ts'
 import {onceOf} from '../../support/database.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {setUpAppraisalScreeningCommittee} from '../../support/integrity/screening.ts'
-import {person} from '../../support/people.ts'
+import {createTestPerson} from '../../support/people.ts'
 import {
   appraisalIndicatorInput,
   loadOfficialAppraisal,
@@ -18,7 +18,7 @@ import {
   provinceName,
   runJobsOrFail,
   setUpAppraisalOffice,
-  treasury,
+  treasuryOfficeName,
   uniformLevelsInput,
 } from '../../support/performance/appraisals.ts'
 import {createRecordDisposalActions, privacyRootPath} from '../../support/privacy/disposals.ts'
@@ -81,7 +81,7 @@ async function toldRound(t: ExecutionContext) {
     version: '0',
   })
   const as = async (role: 'head-of-office' | 'privacy-officer') =>
-    nobody.as((await person(deps, {roles: [role], unitId: id(provinceName)})).cookie)
+    nobody.as((await createTestPerson(deps, {roles: [role], unitId: id(provinceName)})).cookie)
   const steps = createRecordDisposalActions(t, deps, {chief: await as('head-of-office'), governor})
   return {
     ...office,
@@ -210,8 +210,8 @@ test('a legal hold on a round’s reference code, or on anyone named in the roun
 test('after an appraisal round is destroyed, other rounds do not copy its erased criteria or create new appraisals for its period', async (t) => {
   const {deps, hr, id, on, listed, round} = await toldRound(t)
   await deps.db.deleteFrom('appraisalRound').where('id', '<>', idOf(round)).execute()
-  await postAcceptedForm(t, hr, '/appraisal/rounds', {fiscalYear: '2570', unitId: id(treasury)})
-  const own = deps.db.updateTable('appraisalRound').where('unitId', '=', id(treasury)).where('number', '=', 1)
+  await postAcceptedForm(t, hr, '/appraisal/rounds', {fiscalYear: '2570', unitId: id(treasuryOfficeName)})
+  const own = deps.db.updateTable('appraisalRound').where('unitId', '=', id(treasuryOfficeName)).where('number', '=', 1)
   await own.set({state: 'open'}).execute()
   on(runOut)
   const list = await listed(hr, 'appraisal')

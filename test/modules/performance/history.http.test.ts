@@ -1,7 +1,11 @@
 import test from 'ava'
 import type {Deps} from '#core'
 import {scoreAndReviewAppraisal} from '../../support/integrity/screening.ts'
-import {agreementIndicatorInputs, agreementOffice, postExpectingRedirect} from '../../support/performance/agreements.ts'
+import {
+  agreementIndicatorInputs,
+  postExpectingRedirect,
+  setUpAgreementOffice,
+} from '../../support/performance/agreements.ts'
 import {openTestAppraisalRound, setUpAppraisalOffice} from '../../support/performance/appraisals.ts'
 
 async function toldIn(deps: Deps, subject: string) {
@@ -16,7 +20,7 @@ async function toldIn(deps: Deps, subject: string) {
 }
 
 test('the history of an agreement names a changed indicator, with what changed and nothing else', async (t) => {
-  const {deps, hr, drafted} = await agreementOffice(t)
+  const {deps, hr, drafted} = await setUpAgreementOffice(t)
   const path = await drafted()
   const [first = {}] = agreementIndicatorInputs
   await postExpectingRedirect(t, hr.client, `${path}/indicators`, first)

@@ -1,9 +1,9 @@
 import test from 'ava'
 import {
   agreementIndicatorInputs,
-  agreementOffice,
   postExpectingRedirect,
   readAgreementPage,
+  setUpAgreementOffice,
 } from '../../support/performance/agreements.ts'
 import {insertTestOfficial} from '../../support/personnel/officials.ts'
 import {signRequestOnScreen} from '../../support/services/paper-office.ts'
@@ -11,7 +11,7 @@ import {signRequestOnScreen} from '../../support/services/paper-office.ts'
 const whole = {...agreementIndicatorInputs[0], weight: '100'}
 
 test('an official signs their personal agreement by submitting it, and the head of their agency is the receiving party', async (t) => {
-  const office = await agreementOffice(t)
+  const office = await setUpAgreementOffice(t)
   const {head, governor, hr, staff, deps, unitId} = office
   const officialId = await insertTestOfficial(deps, unitId, {firstName: 'หก'})
   const official = await staff(null, 'นายหก', {officialId})
@@ -40,7 +40,7 @@ test('an official signs their personal agreement by submitting it, and the head 
 })
 
 test('a personal agreement signed on paper keeps its date of signature, and a unit head cannot countersign their own agreement', async (t) => {
-  const office = await agreementOffice(t)
+  const office = await setUpAgreementOffice(t)
   const {hr, head} = office
   const fields = {kind: 'agency.person', fiscalYear: '2570', unitId: office.unitId, official: 'สี่ ใจดี'}
   const path = await postExpectingRedirect(t, hr.client, '/agreements', fields)
@@ -55,7 +55,7 @@ test('a personal agreement signed on paper keeps its date of signature, and a un
 })
 
 test('the province’s agreement is signed by the governor, and HR records the signature of the external receiving party', async (t) => {
-  const office = await agreementOffice(t)
+  const office = await setUpAgreementOffice(t)
   const {hr, governor, id} = office
   const fields = {kind: 'public-sector-development.province', fiscalYear: '2570', unitId: id('จังหวัดมุกดาหาร')}
   const path = await postExpectingRedirect(t, hr.client, '/agreements', fields)

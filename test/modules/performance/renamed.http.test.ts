@@ -1,8 +1,8 @@
 import test from 'ava'
-import {agreementOffice, postExpectingRedirect, readAgreementPage} from '../../support/performance/agreements.ts'
+import {postExpectingRedirect, readAgreementPage, setUpAgreementOffice} from '../../support/performance/agreements.ts'
 
 test('an agreement shows its agency’s new name only if the renaming took effect by the end of its fiscal year', async (t) => {
-  const {deps, hr, unitId, drafted} = await agreementOffice(t)
+  const {deps, hr, unitId, drafted} = await setUpAgreementOffice(t)
   await drafted()
   const naming = {manner: 'change', since: '1/10/2569', version: '1', ministry: 'กระทรวงการคลัง'}
   await postExpectingRedirect(t, hr.client, `/personnel/units/${unitId}/naming`, {...naming, name: 'สำนักงานชื่อใหม่'})

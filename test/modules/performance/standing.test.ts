@@ -7,7 +7,11 @@ import {
   rankAtRiskIndicators,
   scoreAgreements,
 } from '#modules/performance/dashboard/scoring.ts'
-import type {YearAgreement, YearIndicator, YearResult} from '#modules/performance/dashboard/year.store.ts'
+import type {
+  DashboardAgreementRow,
+  DashboardIndicatorRow,
+  YearResult,
+} from '#modules/performance/dashboard/year.store.ts'
 
 const result = (indicatorId: string, period: number, score: number, value: number | null = 0): YearResult => ({
   indicatorId,
@@ -45,9 +49,9 @@ test('at-risk indicators are sorted by how many weighted points they cost the to
     fiscalYear: 2570,
     scale: '1-5',
     periods: '[3,6,12]',
-  } as YearAgreement
+  } as DashboardAgreementRow
   const indicator = (id: string, number: number, weight: number) =>
-    ({id, agreementId: 'P', number, weight}) as YearIndicator
+    ({id, agreementId: 'P', number, weight}) as DashboardIndicatorRow
   const year = {
     agreements: [agreement],
     outdated: [],

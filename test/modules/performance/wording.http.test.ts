@@ -4,7 +4,11 @@ import {roundApproval} from '#modules/performance/round/round.paper.ts'
 import {changeSettings} from '#services/settings'
 import {writeFixture} from '../../support/audit/findings.ts'
 import {scoreAndReviewAppraisal} from '../../support/integrity/screening.ts'
-import {agreementIndicatorInputs, agreementOffice, postExpectingRedirect} from '../../support/performance/agreements.ts'
+import {
+  agreementIndicatorInputs,
+  postExpectingRedirect,
+  setUpAgreementOffice,
+} from '../../support/performance/agreements.ts'
 import {
   openTestAppraisalRound,
   postWithCurrentVersion,
@@ -12,7 +16,7 @@ import {
   setUpAppraisalOffice,
 } from '../../support/performance/appraisals.ts'
 import {sampleFileBytes} from '../../support/services/files.ts'
-import {addedSentence, addSentenceViaWordingEditor} from '../../support/services/form-wording.ts'
+import {addedWordingSentencePattern, addSentenceViaWordingEditor} from '../../support/services/form-wording.ts'
 import {printedText} from '../../support/services/wording.ts'
 
 const scan = {field: 'scan', name: 'signed.pdf', bytes: sampleFileBytes.pdf}
@@ -39,7 +43,7 @@ test('an edited announcement of an appraisal round cites the circular above its 
   await postExpectingRedirect(t, governor, `${request}/signature`, {outcome: 'approve', version: '1'})
   await postWithCurrentVersion(t, hr, `${round}/announcement`, {announcedOn: '5/4/2570', announcementNumber: '12/2570'})
   const issued = await printedText(hr, `${round}/print`)
-  t.regex(issued, addedSentence)
+  t.regex(issued, addedWordingSentencePattern)
   t.regex(issued, /ว 20.*กำหนดเวลา/s)
   t.notRegex(issued, /กำหนดเวลา.*ว 20/s)
 })
@@ -59,14 +63,14 @@ test('only HR sees the draft of the honours announcement, which is published wit
   }
   await hr.upload(`${round}/honours`, {publishedOn: '5/4/2570', number: '21/2570', version: '0'}, scan)
   const issued = await printedText(otherHead.client, print)
-  t.regex(issued, addedSentence)
+  t.regex(issued, addedWordingSentencePattern)
   t.notRegex(issued, /21\/2570/)
   t.regex(issued, /วีระ ขยันยิ่ง.*ประกาศ ณ วันที่ 5 เมษายน.*ผู้ว่าราชการ/s)
   t.is((await hr.get(`${print}?as=scan`)).status, 200)
 })
 
 test('a clause added to an agreement’s wording appears in the approval request and in the archived agreement', async (t) => {
-  const {deps, hr, clerk, drafted, proposed} = await agreementOffice(t)
+  const {deps, hr, clerk, drafted, proposed} = await setUpAgreementOffice(t)
   const agreement = await drafted()
   t.regex(await printedText(hr.client, `${agreement}/print`), /ข้อควรทราบสำหรับผู้ลงนาม.*ตัวชี้วัด/s)
   for (const each of agreementIndicatorInputs)
@@ -76,14 +80,14 @@ test('a clause added to an agreement’s wording appears in the approval request
   t.regex(earlier?.document.opening ?? '', /^ข้าพเจ้า .* ขอให้คำรับรองแก่/, 'an earlier request keeps its text')
   const editor = await addSentenceViaWordingEditor(t, `${agreement}/proposal`, hr.client, clerk.client)
   for (const page of [await proposed(agreement), agreement])
-    t.regex(await printedText(hr.client, `${page}/print`), addedSentence)
+    t.regex(await printedText(hr.client, `${page}/print`), addedWordingSentencePattern)
   t.is((await hr.client.get(editor)).status, 409)
 
   await postWithCurrentVersion(t, hr.client, `${agreement}/change`, {reason: 'งบประมาณลดลง'})
   await addSentenceViaWordingEditor(t, `${agreement}/proposal`, hr.client, clerk.client)
   const {href} = (await hr.client.getJson(agreement)).json().indicators[0]
   await postWithCurrentVersion(t, hr.client, href, {...agreementIndicatorInputs[0], target1: '65'})
-  t.regex(await printedText(hr.client, `${await proposed(agreement)}/print`), addedSentence)
+  t.regex(await printedText(hr.client, `${await proposed(agreement)}/print`), addedWordingSentencePattern)
 })
 
 test('the appraisal announcement for civil servants mentions position types, and the one for government employees does not', async (t) => {

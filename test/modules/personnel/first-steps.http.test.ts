@@ -1,12 +1,12 @@
 import test from 'ava'
 import {serve, testDeps} from '../../support/app.ts'
-import {person} from '../../support/people.ts'
+import {createTestPerson} from '../../support/people.ts'
 import {seedTestUnits} from '../../support/personnel/units.ts'
 
 test('a new installation lists each remaining setup step for the administrator until the step is done', async (t) => {
   const deps = await testDeps(t)
   const client = await serve(t, deps)
-  const admin = client.as((await person(deps, {roles: ['administrator']})).cookie)
+  const admin = client.as((await createTestPerson(deps, {roles: ['administrator']})).cookie)
   const next = async (who = admin): Promise<string[]> =>
     (await who.getJson('/')).json().awaits.map(({label}: {label: string}) => label)
   t.deepEqual(await next(), [
@@ -18,8 +18,8 @@ test('a new installation lists each remaining setup step for the administrator u
   const {units} = await seedTestUnits(deps)
   t.deepEqual((await next()).slice(3), ['สร้างบัญชีหัวหน้ากลุ่มงานบริหารทรัพยากรบุคคล', 'สร้างบัญชีผู้ดูแลระบบคนที่สอง'])
   const unitId = units.find(({kind}) => kind === 'province')?.id ?? ''
-  await person(deps, {roles: ['administrator']})
-  const hr = client.as((await person(deps, {roles: ['hr-head'], unitId})).cookie)
+  await createTestPerson(deps, {roles: ['administrator']})
+  const hr = client.as((await createTestPerson(deps, {roles: ['hr-head'], unitId})).cookie)
   const named = {value: 'สำนักงานจังหวัดมุกดาหาร', reason: 'เริ่มใช้งาน'}
   t.is((await admin.post('/settings/office.name', named)).status, 303)
   t.is((await admin.post('/health/key')).status, 303)

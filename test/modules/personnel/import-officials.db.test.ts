@@ -5,7 +5,7 @@ import {importOfficials} from '#modules/personnel'
 import {decryptNationalId} from '#modules/personnel/official/official-row.ts'
 import {testDay, testDeps} from '../../support/app.ts'
 import {consoleCaller} from '../../support/console.ts'
-import {person as account} from '../../support/people.ts'
+import {createTestPerson} from '../../support/people.ts'
 import {
   allWorkbookFields,
   buildPersonnelWorkbook,
@@ -235,7 +235,7 @@ test('a clerk can import only into units within their scope, and errors reveal n
   const elsewhere = 'สำนักงานพาณิชย์จังหวัดมุกดาหาร'
   t.not(id(elsewhere), '')
   await register(deps, [personnelWorkbookRow(1), personnelWorkbookRow(2, {unit: elsewhere})])
-  const {caller} = await account(deps, {roles: ['agency-hr-clerk'], unitId: id(treasuryOfficeName)})
+  const {caller} = await createTestPerson(deps, {roles: ['agency-hr-clerk'], unitId: id(treasuryOfficeName)})
   const report = await importOfficials(
     deps,
     caller,
@@ -261,7 +261,7 @@ test('a clerk can import only into units within their scope, and errors reveal n
 test('a user without permission to maintain the register cannot import officials', async (t) => {
   const deps = await testDeps(t)
   const {id} = await insertExampleUnits(deps)
-  const {caller} = await account(deps, {roles: ['unit-head'], unitId: id(treasuryOfficeName)})
+  const {caller} = await createTestPerson(deps, {roles: ['unit-head'], unitId: id(treasuryOfficeName)})
   await t.throwsAsync(importOfficials(deps, caller, await buildPersonnelWorkbook([personnelWorkbookRow(1)])), {
     message: /forbidden/,
   })
@@ -272,7 +272,7 @@ test('an HR officer cannot change their own record through an import', async (t)
   const {id} = await insertExampleUnits(deps)
   await register(deps, [personnelWorkbookRow(1), personnelWorkbookRow(2)])
   const me = (await officials(deps)).find(({firstName}) => firstName === personnelWorkbookRow(1).firstName)
-  const {caller} = await account(deps, {
+  const {caller} = await createTestPerson(deps, {
     roles: ['hr-officer'],
     unitId: id(treasuryOfficeName),
     officialId: me?.id ?? null,

@@ -2,7 +2,7 @@ import test, {type ExecutionContext} from 'ava'
 import type {Role} from '#core'
 import {serve, testDeps} from '../../support/app.ts'
 import {postAcceptedForm} from '../../support/committee/meetings.ts'
-import {person} from '../../support/people.ts'
+import {createTestPerson} from '../../support/people.ts'
 import {insertOfficialFromForm} from '../../support/personnel/official-form.ts'
 import {treasuryOfficeName} from '../../support/personnel/personnel-file.ts'
 import {insertExampleUnits} from '../../support/personnel/province.ts'
@@ -12,7 +12,7 @@ async function register(t: ExecutionContext) {
   const deps = await testDeps(t)
   const {id, units} = await insertExampleUnits(deps)
   const nobody = await serve(t, deps)
-  const holder = (role: Role) => person(deps, {roles: [role], unitId: units[0]?.provinceId ?? ''})
+  const holder = (role: Role) => createTestPerson(deps, {roles: [role], unitId: units[0]?.provinceId ?? ''})
   const hr = nobody.as((await holder('hr-head')).cookie)
   return {deps, holder, hr, official: await insertOfficialFromForm(deps, 1, id(treasuryOfficeName))}
 }
@@ -68,7 +68,7 @@ test('the scan of a secret order’s approval request that was signed on paper i
 
 test('evidence sent with a correction request is attached to the resulting personnel file entry, but not to an entry of another type', async (t) => {
   const {deps, hr, official} = await register(t)
-  const owner = hr.as((await person(deps, {officialId: official.id})).cookie)
+  const owner = hr.as((await createTestPerson(deps, {officialId: official.id})).cookie)
   const file = `/personnel/officials/${official.id}`
   const degree = {educationLevel: 'bachelor', degree: 'นิติศาสตรบัณฑิต', institution: 'มหาวิทยาลัย'}
   const answered = async (about: string, name: string, fields: Record<string, string>) => {

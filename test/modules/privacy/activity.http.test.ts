@@ -1,7 +1,7 @@
 import test from 'ava'
 import {translator} from '#core'
 import {readText} from '#lib'
-import {findTableActivity, hasPersonIdColumn} from '#modules/privacy/activity/activity.tables.ts'
+import {findProcessingActivityForTable, hasPersonIdColumn} from '#modules/privacy/activity/activity.tables.ts'
 import {processingActivitiesLivePage} from '#modules/privacy/live.store.ts'
 import {listInvalidFields} from '../../support/integrity/dockets.ts'
 import {quick} from '../../support/marks.ts'
@@ -18,7 +18,7 @@ quick(test)('every table that references an official or an account belongs to a 
   const personal = tables.filter(hasPersonIdColumn).map(([name = '']) => name)
   t.true(personal.includes('official_salary') && personal.includes('session'))
   t.deepEqual(
-    personal.filter((name) => !findTableActivity(name)),
+    personal.filter((name) => !findProcessingActivityForTable(name)),
     [],
     'name them in src/modules/privacy/activity/activity.tables.ts',
   )

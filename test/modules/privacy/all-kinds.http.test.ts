@@ -5,7 +5,7 @@ import {runJobs} from '#services/jobs'
 import {verifyTrail} from '#services/seals'
 import {serve} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
-import {exampleProvince, seeded} from '../../support/example.ts'
+import {createSeededTestDeps, exampleProvince} from '../../support/example.ts'
 import {signedInClient} from '../../support/people.ts'
 import {createRecordDisposalActions} from '../../support/privacy/disposals.ts'
 
@@ -13,7 +13,7 @@ onceOf(test)(
   'records of every type can be destroyed one type after another, and affected statistics warn that destroyed records are missing',
   async (t) => {
     t.timeout(240_000)
-    const deps = await seeded(t, exampleProvince)
+    const deps = await createSeededTestDeps(t, exampleProvince)
     const {db} = deps
     const nobody = await serve(t, deps)
     const as = (account = '') => signedInClient(deps, nobody, account)

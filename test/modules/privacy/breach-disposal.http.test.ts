@@ -7,7 +7,7 @@ import {testDeps} from '../../support/app.ts'
 import {postAcceptedForm} from '../../support/committee/meetings.ts'
 import {onceOf} from '../../support/database.ts'
 import {htmlProblems} from '../../support/html.ts'
-import {person} from '../../support/people.ts'
+import {createTestPerson} from '../../support/people.ts'
 import {provinceName, runJobsOrFail, setUpAppraisalOffice} from '../../support/performance/appraisals.ts'
 import {createRecordDisposalActions, privacyRootPath} from '../../support/privacy/disposals.ts'
 import {dataBreachesUrl} from '../../support/privacy/privacy.ts'
@@ -28,7 +28,7 @@ async function office(t: ExecutionContext) {
   const made = await setUpAppraisalOffice(t, {today: '2027-01-15'})
   const {deps, nobody, id, governor} = made
   const as = async (role: 'head-of-office' | 'privacy-officer') =>
-    nobody.as((await person(deps, {roles: [role], unitId: id(provinceName)})).cookie)
+    nobody.as((await createTestPerson(deps, {roles: [role], unitId: id(provinceName)})).cookie)
   const dpo = await as('privacy-officer')
   const chief = await as('head-of-office')
   const steps = createRecordDisposalActions(t, deps, {chief, governor})

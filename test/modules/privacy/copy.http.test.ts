@@ -2,13 +2,13 @@ import test from 'ava'
 import {asUntypedDatabase, translator} from '#core'
 import {newId} from '#lib'
 import {dataCopyExclusionReasons} from '#modules/privacy/activity/activity.tables.ts'
-import {listCopiedTables} from '#modules/privacy/copy/copy.store.ts'
+import {listPersonalDataExportTables} from '#modules/privacy/copy/copy.store.ts'
 import {buildPersonalDataCopy} from '#modules/privacy/copy/copy.ts'
 import {loadActorByUsername} from '#services/accounts'
-import {exampleProvince, seeded} from '../../support/example.ts'
+import {createSeededTestDeps, exampleProvince} from '../../support/example.ts'
 
 test('personal data copies of the example’s officials use Thai labels, and omit unreleased appraisals and secret orders', async (t) => {
-  const deps = await seeded(t, exampleProvince)
+  const deps = await createSeededTestDeps(t, exampleProvince)
   const {db} = deps
   const actor = await loadActorByUsername(deps, 'official')
   const ability = await deps.abilityOf(actor)
@@ -31,7 +31,9 @@ test('personal data copies of the example’s officials use Thai labels, and omi
     .values({...kin, ...recorded})
     .execute()
   const ids = new Set<string>()
-  for (const {table} of (await listCopiedTables(db)).filter(({columns}) => columns.includes('officialId'))) {
+  for (const {table} of (await listPersonalDataExportTables(db)).filter(({columns}) =>
+    columns.includes('officialId'),
+  )) {
     const some = asUntypedDatabase(db)
       .selectFrom(table as 'any')
       .select('officialId')
@@ -59,7 +61,7 @@ test('personal data copies of the example’s officials use Thai labels, and omi
     }
   t.deepEqual([...codes], [])
   t.deepEqual(
-    (await listCopiedTables(db)).filter(({table}) => /import/i.test(table)),
+    (await listPersonalDataExportTables(db)).filter(({table}) => /import/i.test(table)),
     [],
     'an uploaded table may tell of anybody',
   )

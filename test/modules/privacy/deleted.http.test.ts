@@ -15,7 +15,7 @@ import {type Client, testDeps} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {docketOffice} from '../../support/integrity/dockets.ts'
-import {person} from '../../support/people.ts'
+import {createTestPerson} from '../../support/people.ts'
 import {orderHeadingInput, orderLineInput} from '../../support/personnel/orders.ts'
 import {createHrRecordDisposalActions} from '../../support/privacy/destroying.ts'
 import {privacyRootPath} from '../../support/privacy/disposals.ts'
@@ -203,7 +203,7 @@ test('an answered ethics question is destroyed with its advice, but still counts
 
 test('a head of HR scoped to one agency cannot access disposal lists or holds for record types that they read only in that agency', async (t) => {
   const {deps, who, head, nobody, treasury, send, on, listed, hold} = await office(t)
-  const narrow = nobody.as((await person(deps, {roles: ['hr-head'], unitId: treasury})).cookie)
+  const narrow = nobody.as((await createTestPerson(deps, {roles: ['hr-head'], unitId: treasury})).cookie)
   await send(who, '/duties/development/plans')
   on('2037-10-01')
   const list = await listed('development-plan')

@@ -5,7 +5,11 @@ import {findRootUnitId} from '#modules/compliance'
 import {countMatters} from '#modules/damrongtham/report/report.store.ts'
 import {parseReportPeriod} from '#modules/damrongtham/report/report.ts'
 import {placeHold} from '#modules/privacy/retention/hold.actions.ts'
-import {listDisposableKinds, retainedUntil, retentionCutoffDate} from '#modules/privacy/retention/retention.ts'
+import {
+  calculateRetentionEndDate,
+  listDisposableKinds,
+  retentionCutoffDate,
+} from '#modules/privacy/retention/retention.ts'
 import {storeFile} from '#services/files'
 import {runJobs, scheduleJob} from '#services/jobs'
 import {verifyTrail} from '#services/seals'
@@ -15,11 +19,11 @@ import {serve} from '../../support/app.ts'
 import {setUpReferralOffice} from '../../support/damrongtham/links.ts'
 import {setUpPetitionPortals} from '../../support/damrongtham/petitions.ts'
 import {onceOf} from '../../support/database.ts'
-import {exampleProvince, seeded} from '../../support/example.ts'
+import {createSeededTestDeps, exampleProvince} from '../../support/example.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {quick} from '../../support/marks.ts'
 import {listBrokenPages} from '../../support/page-faults.ts'
-import {person, signedInClient} from '../../support/people.ts'
+import {createTestPerson, signedInClient} from '../../support/people.ts'
 import {createRecordDisposalActions, privacyRootPath} from '../../support/privacy/disposals.ts'
 import {findTablesContaining} from '../../support/privacy/remains.ts'
 import {sampleFileBytes} from '../../support/services/files.ts'
@@ -48,7 +52,7 @@ quick(test)('a record expires on the day after its retention period ends, includ
     fc.integer({min: -2, max: 2}),
     (days, years, off) => {
       const endedOn = addDays('2024-02-26', days % 2 ? days : days % 7)
-      const today = addDays(retainedUntil(endedOn, years), off)
+      const today = addDays(calculateRetentionEndDate(endedOn, years), off)
       t.is(endedOn <= retentionCutoffDate(today, years), off > 0, `${endedOn} ${years} ${today}`)
     },
   )
@@ -304,7 +308,7 @@ onceOf(test)(
   'after the example’s closed records are destroyed, its pages still open, its statistics are unchanged and its trail verifies',
   async (t) => {
     t.timeout(120_000)
-    const deps = await seeded(t, exampleProvince)
+    const deps = await createSeededTestDeps(t, exampleProvince)
     const nobody = await serve(t, deps)
     const as = (account: string) => signedInClient(deps, nobody, account)
     const head = await as('centre-head')
@@ -334,14 +338,14 @@ onceOf(test)(
 
 test('a caller cannot place a legal hold on a record of a type that the caller may not read', async (t) => {
   const {deps} = await office(t, 1)
-  const {caller} = await person(deps, {roles: ['privacy-officer'], unitId: await findRootUnitId(deps.db)})
+  const {caller} = await createTestPerson(deps, {roles: ['privacy-officer'], unitId: await findRootUnitId(deps.db)})
   const hold = {kind: 'matter', reference: '1/2570', reason: 'คดี'}
   t.like(await t.throwsAsync(transact(deps, caller, (tx) => placeHold(tx, deps, 'record', hold))), {kind: 'forbidden'})
 })
 
 test('a paper approval of a disposal list that was entered by mistake can be withdrawn until destruction is ordered', async (t) => {
   const {deps, head, chief, province, listed} = await office(t, 1)
-  const governor = await person(deps, {roles: ['governor'], unitId: province})
+  const governor = await createTestPerson(deps, {roles: ['governor'], unitId: province})
   const list = await listed(head)
   const {id} = await deps.db.selectFrom('decision').select('id').executeTakeFirstOrThrow()
   await list.sign(chief, {outcome: 'agree'})

@@ -1,5 +1,5 @@
 import test from 'ava'
-import {createLinkedForm} from '../../duties/linked-form.ts'
+import {createFormSubmitterForLink} from '../../duties/linked-form.ts'
 import {checkAndListRuleResults, setToday} from '../../duties/scenarios.ts'
 import {setUpPendingDataBreach} from '../../support/privacy/duties.ts'
 
@@ -21,6 +21,6 @@ test('a complete, timely data breach notice stays on time after a later suppleme
   const {mend} = (await owner.getJson(`/compliance/results/${undated?.id}`)).json()
   for (const completedOn of ['2027-01-13', '2027-02-02'])
     t.truthy((await owner.postJson(mend.href, {completedOn})).json().error.fields.completedOn)
-  await createLinkedForm(t, owner, mend.href).send({completedOn: '2027-01-15'})
+  await createFormSubmitterForLink(t, owner, mend.href).send({completedOn: '2027-01-15'})
   t.like(await result(), {state: 'met'})
 })

@@ -9,7 +9,7 @@ import {serve, testDeps} from '../../support/app.ts'
 import {readWordPart} from '../../support/formats/word.ts'
 import {listInvalidFields} from '../../support/integrity/dockets.ts'
 import {quick} from '../../support/marks.ts'
-import {person} from '../../support/people.ts'
+import {createTestPerson} from '../../support/people.ts'
 import {
   dataRequestsUrl,
   extractMainHtml,
@@ -220,7 +220,9 @@ test('a written request’s receipt date can be corrected even after the answer,
 
 test('an account without a personnel file cannot ask for its own data', async (t) => {
   const deps = await testDeps(t)
-  const asking = transact(deps, (await person(deps)).caller, (tx) => submitOwnDataRequest(tx, deps, 'see', null))
+  const asking = transact(deps, (await createTestPerson(deps)).caller, (tx) =>
+    submitOwnDataRequest(tx, deps, 'see', null),
+  )
   t.like(await t.throwsAsync(asking), {kind: 'forbidden'})
 })
 

@@ -7,16 +7,16 @@ import {insertTrafficEntries} from '#modules/privacy/traffic/traffic.store.ts'
 import {wallClockDate} from '#modules/privacy/traffic/traffic.ts'
 import {runJobs, scheduleJob} from '#services/jobs'
 import {addDays, bangkokInstant} from '#thai'
-import {centreWithPortal} from '../../support/damrongtham/petitions.ts'
-import {person} from '../../support/people.ts'
+import {setUpCentreWithPortal} from '../../support/damrongtham/petitions.ts'
+import {createTestPerson} from '../../support/people.ts'
 import {createRecordDisposalActions} from '../../support/privacy/disposals.ts'
 import {disablePermissionReplay} from '../../support/replay.ts'
 
 async function office(t: ExecutionContext) {
-  const made = await centreWithPortal(t)
+  const made = await setUpCentreWithPortal(t)
   const {deps, nobody} = made
   const today = wallClockDate(deps.clock)
-  const admin = nobody.as((await person(deps, {roles: ['administrator'], name: 'ผู้ดูแล ระบบ'})).cookie)
+  const admin = nobody.as((await createTestPerson(deps, {roles: ['administrator'], name: 'ผู้ดูแล ระบบ'})).cookie)
   const kept = () => deps.db.selectFrom('trafficLine').selectAll().orderBy('at').orderBy('id').execute()
   const line = {accountId: null, address: '10.0.0.1', method: 'GET', page: '/', status: 200}
   const lineAt = (at: string, actor: string) => insertTrafficEntries(deps.db, [{...line, at, actor}])

@@ -1,10 +1,10 @@
 import test, {type ExecutionContext} from 'ava'
 import {resubmitForm} from '../../support/audit/audit-corrections.ts'
-import {auditOffice, type Staff} from '../../support/audit/audit-office.ts'
+import {type Staff, setUpAuditOffice} from '../../support/audit/audit-office.ts'
 import {
   acknowledgeDecisionInput,
   idFromPath,
-  postAccepted,
+  postAndAssertAccepted,
   readPageJson,
   returnForRevisionInput,
 } from '../../support/audit/audit-plans.ts'
@@ -23,17 +23,17 @@ async function report(
   page: string,
   outcome = acknowledgeDecisionInput,
 ) {
-  const paper = await postAccepted(t, chief, `${page}/proposal`, {route: 'governor', note: ''})
-  await postAccepted(t, governor, `${paper}/signature`, outcome)
+  const paper = await postAndAssertAccepted(t, chief, `${page}/proposal`, {route: 'governor', note: ''})
+  await postAndAssertAccepted(t, governor, `${paper}/signature`, outcome)
 }
 
 onceOf(test)(
   'amending a quality report keeps the first version and its dates, and does not change a later improvement plan',
   async (t) => {
-    const office = await auditOffice(t)
+    const office = await setUpAuditOffice(t)
     const {chief, auditor, deps} = office
     async function assess(year: string) {
-      const page = await postAccepted(t, auditor, '/audit/quality/assessments', {year})
+      const page = await postAndAssertAccepted(t, auditor, '/audit/quality/assessments', {year})
       await submitAllPracticeScores(t, auditor, page, '4')
       await submitPracticeForm(t, auditor, page, (await readPageJson(auditor, page)).groups[0].items[0].code, {
         gap: 'ขาด',
@@ -54,7 +54,7 @@ onceOf(test)(
     await resubmitForm(t, chief, (await readPageJson(chief, page)).menu[0].href)
     await resubmitForm(t, chief, `${page}/conclusion`)
     await report(t, office, page, returnForRevisionInput)
-    await postAccepted(t, chief, `${page}/reopening`)
+    await postAndAssertAccepted(t, chief, `${page}/reopening`)
     await resubmitForm(t, chief, `${page}/conclusion`, {summary: 'ข้อความหลัง'})
     await report(t, office, page)
     t.like(await deps.db.selectFrom('qualityAssessment').selectAll().where('id', '=', idFromPath(page)).execute(), [
@@ -75,14 +75,14 @@ test('only the assessor can amend an external assessment, and the amendment can 
     await resubmitForm(t, chief, `${page}/sending`, {sentLetter, sentOn: '15/1/2570', version: String(version)}, status)
   }
   await submitAllPracticeScores(t, assessor, page, '4')
-  await postAccepted(t, assessor, `${page}/draft`, {version: '2'})
-  await postAccepted(t, chief, `${page}/answers`)
+  await postAndAssertAccepted(t, assessor, `${page}/draft`, {version: '2'})
+  await postAndAssertAccepted(t, chief, `${page}/answers`)
   await submitAssessmentConclusion(t, assessor, page, 'ข้อความแรก')
   await report(t, office, page)
   await sendLetter('มห 1', 303)
   await resubmitForm(t, chief, `${page}/revision`)
   t.is((await chief.client.post(`${page}/reopening`, {})).status, 403)
-  await postAccepted(t, assessor, `${page}/reopening`)
+  await postAndAssertAccepted(t, assessor, `${page}/reopening`)
   await resubmitForm(t, assessor, `${page}/conclusion`, {summary: 'ข้อความหลัง'})
   await sendLetter('มห 2', 409)
   await report(t, office, page)
@@ -92,9 +92,9 @@ test('only the assessor can amend an external assessment, and the amendment can 
 })
 
 test('a draft amendment can be discarded only while the assessment matches the report that the governor acknowledged', async (t) => {
-  const office = await auditOffice(t)
+  const office = await setUpAuditOffice(t)
   const {chief, auditor, deps} = office
-  const page = await postAccepted(t, auditor, '/audit/quality/assessments', {year: '2569'})
+  const page = await postAndAssertAccepted(t, auditor, '/audit/quality/assessments', {year: '2569'})
   const drop = `${page}/revision/removal`
   const stored = () => deps.db.selectFrom('qualityAssessment').selectAll().executeTakeFirstOrThrow()
   await submitAllPracticeScores(t, auditor, page, '4')

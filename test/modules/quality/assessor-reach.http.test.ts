@@ -7,7 +7,12 @@ import {openSession} from '#services/accounts/session/session.store.ts'
 import {accessByRoute} from '../../support/addresses.ts'
 import {setUpFindingResponses} from '../../support/answers.ts'
 import {depsWithDatabase, serve} from '../../support/app.ts'
-import {acknowledgeDecisionInput, idFromPath, postAccepted, readPageJson} from '../../support/audit/audit-plans.ts'
+import {
+  acknowledgeDecisionInput,
+  idFromPath,
+  postAndAssertAccepted,
+  readPageJson,
+} from '../../support/audit/audit-plans.ts'
 import {setUpOpenedEngagement} from '../../support/audit/engagements.ts'
 import {writeFixture} from '../../support/audit/findings.ts'
 import {insertTestLedger} from '../../support/audit/ledgers.ts'
@@ -44,7 +49,7 @@ onceOf(test)(
     const {outsider, assessment, sampled, others, chief} = await setUpAssessmentWithAssessor(t)
     const own = idFromPath(assessment)
     const elsewhere = idFromPath(
-      await postAccepted(t, chief, externalAssessmentsUrl, externalAssessmentInput({kind: 'ministry'})),
+      await postAndAssertAccepted(t, chief, externalAssessmentsUrl, externalAssessmentInput({kind: 'ministry'})),
     )
     const found: string[] = []
     // Two forms validate their fields before they check the permission: adding a working paper and moving an audit
@@ -111,13 +116,13 @@ test('an assessor can open the conformance evidence beside each score, until the
   const bytes = Buffer.from('%PDF-1.4\n1 0 obj<<>>endobj\ntrailer<<>>\n%%EOF')
   const form = '/audit/quality/standards/7.2/evidence/new'
   t.is((await chief.client.upload(form, input, {field: 'files', name: 'คำสั่ง.pdf', bytes})).status, 303)
-  await postAccepted(t, chief, `${assessment}/start`)
+  await postAndAssertAccepted(t, chief, `${assessment}/start`)
   const proofs = async () => (await readPageJson(outsider, `${assessment}/practices/1210.1`)).evidence.proofs
   const proof = (await proofs()).find(({name}: {name: string}) => name === input.words)
   t.is((await outsider.client.get(proof.files[0].href)).status, 200)
   t.is((await outsider.client.get('/audit/quality/standards/7.2')).status, 404, 'the unit’s own page')
   const [added] = (await readPageJson(chief, '/audit/quality/standards/7.2')).standards[0].evidence
-  await postAccepted(t, chief, added.withdraw, {reason: 'คำสั่งถูกยกเลิก', version: '1'})
+  await postAndAssertAccepted(t, chief, added.withdraw, {reason: 'คำสั่งถูกยกเลิก', version: '1'})
   t.false((await proofs()).some(({name}: {name: string}) => name === input.words))
 })
 
@@ -213,9 +218,9 @@ onceOf(test)(
       .updateTable('engagement')
       .set({title: 'งานที่ไม่ได้สุ่ม', state: 'fieldwork', startedOn: '2027-01-10'})
       .execute()
-    const self = await postAccepted(t, chief, '/audit/quality/assessments', {year: '2570'})
-    const report = await postAccepted(t, chief, '/audit/annual-reports', {year: '2569'})
-    const assessment = await postAccepted(t, chief, externalAssessmentsUrl, externalAssessmentInput())
+    const self = await postAndAssertAccepted(t, chief, '/audit/quality/assessments', {year: '2570'})
+    const report = await postAndAssertAccepted(t, chief, '/audit/annual-reports', {year: '2569'})
+    const assessment = await postAndAssertAccepted(t, chief, externalAssessmentsUrl, externalAssessmentInput())
     const {client, accountId} = await staff(null, 'นางสาวพิมพ์ใจ รัตนากร')
     const account = await deps.db
       .selectFrom('account')
@@ -223,11 +228,14 @@ onceOf(test)(
       .where('id', '=', accountId)
       .executeTakeFirst()
     t.is((await client.get(plan)).status, 404)
-    await postAccepted(
+    await postAndAssertAccepted(
       t,
       chief,
       `${assessment}/assessors`,
-      assessorAppointmentInput(idFromPath(await postAccepted(t, chief, assessorsUrl, assessorInput())), account),
+      assessorAppointmentInput(
+        idFromPath(await postAndAssertAccepted(t, chief, assessorsUrl, assessorInput())),
+        account,
+      ),
     )
     const links = new Set<string>()
     const planning = ['', '/charter', '/long-term-plans', '/risk', '/risk/grid'].map((it) => `/audit${it}?year=2571`)
@@ -251,25 +259,25 @@ test('an assessor can read a sampled report’s approval request, and gets no li
   const {deps, chief, governor, staff, address, answers, issued, sendsUp} = await setUpFindingResponses(t)
   await answers(await issued())
   const paper = await sendsUp()
-  await postAccepted(t, governor, `${paper}/signature`, acknowledgeDecisionInput)
+  await postAndAssertAccepted(t, governor, `${paper}/signature`, acknowledgeDecisionInput)
   const list = '/audit/quality/assessments'
-  for (const year of ['2569', '2570']) await postAccepted(t, chief, list, {year})
+  for (const year of ['2569', '2570']) await postAndAssertAccepted(t, chief, list, {year})
   await writeFixture(deps, (db) => db.updateTable('qualityAssessment').set({completedOn: '2027-01-10'}).execute())
-  const assessment = await postAccepted(t, chief, externalAssessmentsUrl, externalAssessmentInput())
+  const assessment = await postAndAssertAccepted(t, chief, externalAssessmentsUrl, externalAssessmentInput())
   const outsider = await staff(null, 'นางสาวพิมพ์ใจ รัตนากร')
   const account = await deps.db
     .selectFrom('account')
     .select('accountName')
     .where('id', '=', outsider.accountId)
     .executeTakeFirst()
-  await postAccepted(
+  await postAndAssertAccepted(
     t,
     chief,
     `${assessment}/assessors`,
-    assessorAppointmentInput(idFromPath(await postAccepted(t, chief, assessorsUrl, assessorInput())), account),
+    assessorAppointmentInput(idFromPath(await postAndAssertAccepted(t, chief, assessorsUrl, assessorInput())), account),
   )
   t.is((await outsider.client.get(paper)).status, 404)
-  await postAccepted(t, chief, `${assessment}/sample`, engagementSampleInput({size: '1'}))
+  await postAndAssertAccepted(t, chief, `${assessment}/sample`, engagementSampleInput({size: '1'}))
   const dead = []
   for (const path of [list, address, paper])
     for (const href of linksIn((await outsider.client.get(path)).text))

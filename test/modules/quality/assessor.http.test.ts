@@ -1,19 +1,19 @@
 import test from 'ava'
-import {extractFormErrors, idFromPath, postAccepted, readPageJson} from '../../support/audit/audit-plans.ts'
+import {extractFormErrors, idFromPath, postAndAssertAccepted, readPageJson} from '../../support/audit/audit-plans.ts'
 import {quick} from '../../support/marks.ts'
 import {insertTestOfficial} from '../../support/personnel/officials.ts'
 import {submitAllPracticeScores, submitAssessmentConclusion} from '../../support/quality/assessments.ts'
 import {
-  assessedUnit,
   assessorAppointmentInput,
   assessorInput,
   assessorsUrl,
   setUpAssessmentWithAssessor,
+  setUpUnitUnderAssessment,
 } from '../../support/quality/assessors.ts'
 import {printedText} from '../../support/services/wording.ts'
 
 test('an assessor is registered with a declaration of independence, and only the chief auditor maintains the register', async (t) => {
-  const {chief, auditor, governor, register, staff} = await assessedUnit(t)
+  const {chief, auditor, governor, register, staff} = await setUpUnitUnderAssessment(t)
   const empty = extractFormErrors((await chief.client.post(assessorsUrl, assessorInput({name: '', office: ''}))).text)
   t.is(empty.split('; ').length, 2, empty)
   t.is((await chief.client.post(assessorsUrl, assessorInput({declaredOn: '16/1/2570'}))).status, 422, 'still to come')
@@ -30,7 +30,7 @@ test('an assessor is registered with a declaration of independence, and only the
 })
 
 test('an assessor is not independent if they work in the province, have a namesake or relative there, or belong to a unit that the province’s auditors assessed', async (t) => {
-  const {deps, chief, agencyId, register, unit, choose} = await assessedUnit(t)
+  const {deps, chief, agencyId, register, unit, choose} = await setUpUnitUnderAssessment(t)
   const official = await insertTestOfficial(deps, agencyId, {title: 'นางสาว', firstName: 'พิมพ์ใจ', surname: 'รัตนากร'})
   const id = await register()
   const [tie] = (await readPageJson(chief, `${assessorsUrl}/${id}`)).ties.items
@@ -38,10 +38,14 @@ test('an assessor is not independent if they work in the province, have a namesa
   t.regex(extractFormErrors((await choose(id)).text), /ชื่อตรงกับ/)
   t.is(tie.href, `${assessorsUrl}/${id}/namesakes/${official}`)
   const {form} = await readPageJson(chief, tie.href)
-  await postAccepted(t, chief, tie.href, {isHe: 'yes', reason: 'ตรวจเลขประจำตัวแล้ว', version: String(form.version)})
+  await postAndAssertAccepted(t, chief, tie.href, {
+    isHe: 'yes',
+    reason: 'ตรวจเลขประจำตัวแล้ว',
+    version: String(form.version),
+  })
   t.regex((await readPageJson(chief, `${assessorsUrl}/${id}`)).ties.items[0].text, /เป็นบุคลากรของจังหวัดนี้/)
   const again = String((await readPageJson(chief, `${assessorsUrl}/${id}/edit`)).form.version)
-  await postAccepted(t, chief, tie.href, {isHe: 'no', reason: 'คนละเลขประจำตัว', version: again})
+  await postAndAssertAccepted(t, chief, tie.href, {isHe: 'no', reason: 'คนละเลขประจำตัว', version: again})
   t.is((await readPageJson(chief, `${assessorsUrl}/${id}`)).ties, null)
 
   const kin = await register({name: 'นายอื่น ไกล', kin: 'นางใกล้ ไกล'})
@@ -60,7 +64,7 @@ test('an assessor is not independent if they work in the province, have a namesa
 })
 
 test('an appointed assessor must be independent and qualified, with their own external account and an end date', async (t) => {
-  const {deps, chief, auditor, staff, register, choose, accountNameOf, assessment} = await assessedUnit(t)
+  const {deps, chief, auditor, staff, register, choose, accountNameOf, assessment} = await setUpUnitUnderAssessment(t)
   const id = await register()
   const outsider = await staff(null, 'ผู้ประเมิน')
   const accountName = await accountNameOf(outsider)
@@ -99,7 +103,7 @@ test('when an assessor turns out not to be independent during the assessment, th
   )
   const [{href}] = page.notices[0].items
   t.is((await chief.client.post(href, {reason: '', version: '1'})).status, 422)
-  await postAccepted(t, chief, href, {reason: 'เป็นบุคลากรของจังหวัด', version: '1'})
+  await postAndAssertAccepted(t, chief, href, {reason: 'เป็นบุคลากรของจังหวัด', version: '1'})
   t.is((await chief.client.post(href, {reason: 'อีกครั้ง', version: '2'})).status, 409)
   const refused = await outsider.client.get(assessment)
   t.is(refused.status, 403, 'the page he had open answers no more')
@@ -125,7 +129,7 @@ quick(test)('an assessor’s notes are hidden from the audit unit and from other
     await setUpAssessmentWithAssessor(t)
   const notes = `${assessment}/notes`
   t.is((await outsider.client.post(notes, {words: ''})).status, 422)
-  await postAccepted(t, outsider, notes, {about: '1110', words: 'ถามเรื่องการรายงานตรง', version: '0'})
+  await postAndAssertAccepted(t, outsider, notes, {about: '1110', words: 'ถามเรื่องการรายงานตรง', version: '0'})
   const second = await staff(null, 'ผู้ประเมินอีกคน')
   const other = await register({name: 'นายอีก คน'})
   t.is((await choose(other, {role: 'member', accountName: await accountNameOf(second)})).status, 303)
@@ -140,20 +144,20 @@ quick(test)('an assessor’s notes are hidden from the audit unit and from other
     (await second.client.post(`${notes}/${idFromPath(note.edit.replace('/edit', ''))}/removal`, {version: '1'})).status,
     404,
   )
-  await postAccepted(t, outsider, note.edit, {about: '', words: 'ตอบแล้ว', version: '1'})
+  await postAndAssertAccepted(t, outsider, note.edit, {about: '', words: 'ตอบแล้ว', version: '1'})
   t.is((await outsider.client.post(note.removal.action, {version: '1'})).status, 409)
-  await postAccepted(t, outsider, note.removal.action, {version: '2'})
+  await postAndAssertAccepted(t, outsider, note.removal.action, {version: '2'})
   t.is((await readPageJson(outsider, notes)).items.length, 0)
 })
 
 test('the signer of the report is warned of an assessor who is not independent', async (t) => {
   const {deps, chief, governor, outsider, assessment, agencyId} = await setUpAssessmentWithAssessor(t)
-  await postAccepted(t, chief, `${assessment}/start`)
+  await postAndAssertAccepted(t, chief, `${assessment}/start`)
   await submitAllPracticeScores(t, outsider, assessment, '4')
-  await postAccepted(t, outsider, `${assessment}/draft`, {version: '2'})
-  await postAccepted(t, chief, `${assessment}/answers`, {})
+  await postAndAssertAccepted(t, outsider, `${assessment}/draft`, {version: '2'})
+  await postAndAssertAccepted(t, chief, `${assessment}/answers`, {})
   await submitAssessmentConclusion(t, outsider, assessment)
-  const request = await postAccepted(t, chief, `${assessment}/proposal`, {route: 'governor', note: ''})
+  const request = await postAndAssertAccepted(t, chief, `${assessment}/proposal`, {route: 'governor', note: ''})
   const warning = /มีผู้ประเมินที่ไม่เป็นอิสระ/
   t.notRegex(await printedText(governor.client, `${request}/print`), warning)
   await insertTestOfficial(deps, agencyId, {title: 'นางสาว', firstName: 'พิมพ์ใจ', surname: 'รัตนากร'})
@@ -167,23 +171,23 @@ test('the assessment report names its assessors', async (t) => {
     (await readPageJson(chief, `${path}/print`)).document.blocks[0].rows.filter(({label}: {label: string}) =>
       label.includes('ผู้ประเมิน'),
     )
-  await postAccepted(t, chief, `${assessment}/start`)
+  await postAndAssertAccepted(t, chief, `${assessment}/start`)
   await submitAllPracticeScores(t, outsider, assessment, '4')
-  await postAccepted(t, outsider, `${assessment}/draft`, {version: '2'})
-  await postAccepted(t, chief, `${assessment}/answers`, {})
+  await postAndAssertAccepted(t, outsider, `${assessment}/draft`, {version: '2'})
+  await postAndAssertAccepted(t, chief, `${assessment}/answers`, {})
   await submitAssessmentConclusion(t, outsider, assessment)
   t.deepEqual(await named(assessment), [
     {label: 'หัวหน้าคณะผู้ประเมิน', value: 'นางสาวพิมพ์ใจ รัตนากร หัวหน้าหน่วยตรวจสอบภายใน หน่วยตรวจสอบภายในจังหวัดนครพนม'},
   ])
-  const own = await postAccepted(t, chief, '/audit/quality/assessments', {year: '2570'})
+  const own = await postAndAssertAccepted(t, chief, '/audit/quality/assessments', {year: '2570'})
   await submitAllPracticeScores(t, auditor, own, '4')
   await submitAssessmentConclusion(t, chief, own)
   t.deepEqual(await named(own), [{label: 'ผู้ประเมิน', value: 'ผู้ตรวจสอบ'}])
 })
 
 test('the name of an assessor is corrected', async (t) => {
-  const {chief, register} = await assessedUnit(t)
+  const {chief, register} = await setUpUnitUnderAssessment(t)
   const path = `${assessorsUrl}/${await register()}`
-  await postAccepted(t, chief, `${path}/edit`, assessorInput({name: 'นางพิมพ์ใจ รัตนากร', version: '1'}))
+  await postAndAssertAccepted(t, chief, `${path}/edit`, assessorInput({name: 'นางพิมพ์ใจ รัตนากร', version: '1'}))
   t.is((await readPageJson(chief, path)).title, 'นางพิมพ์ใจ รัตนากร')
 })

@@ -1,13 +1,17 @@
 import test from 'ava'
-import {extractFormErrors, postAccepted, readPageJson} from '../../support/audit/audit-plans.ts'
+import {extractFormErrors, postAndAssertAccepted, readPageJson} from '../../support/audit/audit-plans.ts'
 import {writeFixture} from '../../support/audit/findings.ts'
 import {insertTestEngagement} from '../../support/compliance/rule-subjects.ts'
-import {assessedUnit, engagementSampleInput, setUpAssessmentWithAssessor} from '../../support/quality/assessors.ts'
+import {
+  engagementSampleInput,
+  setUpAssessmentWithAssessor,
+  setUpUnitUnderAssessment,
+} from '../../support/quality/assessors.ts'
 
 const idsOf = (page: {items: {id: string}[]}) => page.items.map(({id}) => id).sort()
 
 test('a stratified sample is drawn from completed engagements, excludes cancelled ones, and is reproducible from its seed', async (t) => {
-  const {deps, place, chief, auditor, assessment, engagements} = await assessedUnit(t)
+  const {deps, place, chief, auditor, assessment, engagements} = await setUpUnitUnderAssessment(t)
   const cancelled = {state: 'cancelled', cancelledOn: '2026-03-01', cancelReason: 'ซ้ำ'} as const
   const input = await insertTestEngagement(deps, place, {...cancelled, reportDecidedOn: '2026-02-10'})
   await insertTestEngagement(deps, place, {title: 'ยังไม่เสร็จ'})
@@ -19,7 +23,7 @@ test('a stratified sample is drawn from completed engagements, excludes cancelle
     /ไม่มีงาน/,
   )
   t.is((await auditor.client.post(sample, engagementSampleInput())).status, 403)
-  await postAccepted(t, chief, sample, engagementSampleInput({size: '20'}))
+  await postAndAssertAccepted(t, chief, sample, engagementSampleInput({size: '20'}))
   const all = await readPageJson(chief, sample)
   t.deepEqual(idsOf(all), [...engagements].sort())
   t.deepEqual(
@@ -32,11 +36,16 @@ test('a stratified sample is drawn from completed engagements, excludes cancelle
   )
   t.is((await chief.client.post(sample, engagementSampleInput({version: '1'}))).status, 422, 'again only with a reason')
   t.is((await chief.client.post(sample, engagementSampleInput({reason: 'x'}))).status, 409)
-  await postAccepted(t, chief, sample, engagementSampleInput({version: '1', reason: 'มากเกินไป'}))
+  await postAndAssertAccepted(t, chief, sample, engagementSampleInput({version: '1', reason: 'มากเกินไป'}))
   const first = idsOf(await readPageJson(chief, sample))
   t.is(first.length, 3)
-  await postAccepted(t, chief, sample, engagementSampleInput({version: '2', reason: 'ลองค่าอื่น', seed: 'อื่น', size: '4'}))
-  await postAccepted(t, chief, sample, engagementSampleInput({version: '3', reason: 'กลับค่าเดิม'}))
+  await postAndAssertAccepted(
+    t,
+    chief,
+    sample,
+    engagementSampleInput({version: '2', reason: 'ลองค่าอื่น', seed: 'อื่น', size: '4'}),
+  )
+  await postAndAssertAccepted(t, chief, sample, engagementSampleInput({version: '3', reason: 'กลับค่าเดิม'}))
   t.deepEqual(idsOf(await readPageJson(chief, sample)), first, 'the same seed, the same engagements')
   const add = await chief.client.post(`${sample}/engagements`, {engagementId: input, reason: 'อยากดู'})
   t.regex(extractFormErrors(add.text), /งานนี้ถูกยกเลิก/)
@@ -52,7 +61,7 @@ test('a sampled engagement that is later cancelled is flagged, and is replaced b
   const page = await readPageJson(outsider, sample)
   t.regex(page.notice.title, /ถูกยกเลิก/)
   t.is(page.add, null, 'an assessor does not look through what there is')
-  await postAccepted(t, outsider, page.notice.items[0].href, {reason: 'งานถูกยกเลิก'})
+  await postAndAssertAccepted(t, outsider, page.notice.items[0].href, {reason: 'งานถูกยกเลิก'})
   const after = await readPageJson(outsider, sample)
   t.is(after.notice, null)
   t.is(after.dropped.length, 1)
@@ -70,7 +79,7 @@ test('only the chief auditor can add a completed engagement to the sample, with 
   const input = {engagementId: wanted, reason: 'มีข้อร้องเรียน'}
   t.is((await outsider.client.post(`${assessment}/sample/engagements`, input)).status, 403)
   t.is((await outsider.client.get(`/audit/engagements/${wanted}`)).status, 404)
-  await postAccepted(t, chief, `${assessment}/sample/engagements`, input)
+  await postAndAssertAccepted(t, chief, `${assessment}/sample/engagements`, input)
   t.is((await outsider.client.get(`/audit/engagements/${wanted}`)).status, 200)
   t.is((await chief.client.post(`${assessment}/sample/engagements`, input)).status, 422)
 })

@@ -1,6 +1,6 @@
 import test from 'ava'
-import {auditOffice} from '../../support/audit/audit-office.ts'
-import {acknowledgeDecisionInput, postAccepted, readPageJson} from '../../support/audit/audit-plans.ts'
+import {setUpAuditOffice} from '../../support/audit/audit-office.ts'
+import {acknowledgeDecisionInput, postAndAssertAccepted, readPageJson} from '../../support/audit/audit-plans.ts'
 import {writeFixture} from '../../support/audit/findings.ts'
 import {quick} from '../../support/marks.ts'
 import {loadModuleResponsibilities} from '../../support/personnel/leaving.ts'
@@ -43,16 +43,16 @@ quick(test)(
     const preparing = /^เตรียมรับการประเมิน/
     t.true((await awaits(chief)).some((label) => preparing.test(label)))
     t.true((await chief.client.get('/')).text.includes(`${assessment}/steps/`), 'Today opens the form of a step')
-    await postAccepted(t, assessor, `${assessment}/draft`, {version: '2'})
+    await postAndAssertAccepted(t, assessor, `${assessment}/draft`, {version: '2'})
     t.is((await assessor.client.post(`${assessment}/scores`, {})).status, 409)
     const answer = `${assessment}/practices/${first}/answer`
     t.is((await assessor.client.get(answer)).status, 403)
     const params = {text: `${first} ไม่ได้เผยแพร่`, href: answer}
     t.deepEqual((await readPageJson(auditor, assessment)).remarks.items, [params], 'what it will want to answer')
     const {form} = await readPageJson(auditor, answer)
-    await postAccepted(t, auditor, answer, {answer: 'เผยแพร่แล้วเมื่อเดือนตุลาคม', version: String(form.version)})
+    await postAndAssertAccepted(t, auditor, answer, {answer: 'เผยแพร่แล้วเมื่อเดือนตุลาคม', version: String(form.version)})
     t.regex((await readPageJson(auditor, assessment)).remarks.items[0].text, /ชี้แจงแล้ว/)
-    await postAccepted(t, auditor, `${assessment}/answers`, {})
+    await postAndAssertAccepted(t, auditor, `${assessment}/answers`, {})
     t.regex((await readPageJson(assessor, assessment)).remarks.items[0].text, /เผยแพร่แล้วเมื่อเดือนตุลาคม/)
     await submitPracticeForm(t, assessor, assessment, first, {score: '3'})
     t.regex((await readPageJson(assessor, `${assessment}/practices/${first}`)).draft, /2/)
@@ -62,15 +62,15 @@ quick(test)(
       'nothing is left to prepare',
     )
     t.true((await awaits(chief)).includes('เสนอผลประเมินคุณภาพต่อผู้ว่าฯ'))
-    const paper = await postAccepted(t, chief, `${assessment}/proposal`, {route: 'governor', note: ''})
+    const paper = await postAndAssertAccepted(t, chief, `${assessment}/proposal`, {route: 'governor', note: ''})
     t.is((await chief.client.get(`${assessment}/letter`)).status, 404, 'the governor comes first')
-    await postAccepted(t, governor, `${paper}/signature`, acknowledgeDecisionInput)
+    await postAndAssertAccepted(t, governor, `${paper}/signature`, acknowledgeDecisionInput)
     const letter = await chief.client.get(`${assessment}/letter`)
     t.regex(letter.text, /อธิบดีกรมบัญชีกลาง[\s\S]*เผยแพร่แล้วเมื่อเดือนตุลาคม/)
     const {version} = (await readPageJson(chief, `${assessment}/sending`)).form
     const sent = {sentLetter: 'มห 0017.5/120', sentOn: '14/1/2570', version: String(version)}
     t.is((await chief.client.post(`${assessment}/sending`, sent)).status, 422, 'before it was reported')
-    await postAccepted(t, chief, `${assessment}/sending`, {...sent, sentOn: '15/1/2570'})
+    await postAndAssertAccepted(t, chief, `${assessment}/sending`, {...sent, sentOn: '15/1/2570'})
     t.true((await chief.client.get(`${assessment}/letter`)).text.includes('<span>ที่ มห 0017.5/120<'), 'its number')
     const cycle = (await readPageJson(chief, '/audit/quality/assessments')).cycle
     t.is(cycle.dueOn, '2032-01-15', 'five years later')
@@ -94,7 +94,7 @@ test('a draft assessment can be sent only when every low score has a recorded ga
     'the next one that lacks its gap',
   )
   await submitPracticeForm(t, assessor, assessment, '2500.1', found)
-  await postAccepted(t, assessor, `${assessment}/draft`, {version: '2'})
+  await postAndAssertAccepted(t, assessor, `${assessment}/draft`, {version: '2'})
   t.is((await readPageJson(auditor, assessment)).remarks.items.length, 2)
 
   await writeFixture(deps, (db) => db.updateTable('practiceScore').set({gap: null, remedy: null}).execute())
@@ -105,7 +105,7 @@ test('a draft assessment can be sent only when every low score has a recorded ga
 
 test('an assessor sees their own assessment and the self-assessments, but no audit work', async (t) => {
   const {chief, assessor, assessment, governor} = await setUpStartedPeerAssessment(t)
-  const own = await postAccepted(t, chief, '/audit/quality/assessments', {year: '2570'})
+  const own = await postAndAssertAccepted(t, chief, '/audit/quality/assessments', {year: '2570'})
   const list = await readPageJson(assessor, '/audit/quality/assessments')
   t.deepEqual(list.items.map(({href}: {href: string}) => href).sort(), [assessment, own].sort())
   t.like(list, {cycle: null, begin: null, prepare: null, comparison: null})
@@ -147,53 +147,53 @@ test('quality assessment pages return 404 for roles that have no part in them', 
   }
   // The print page exists only once the assessment is concluded.
   await submitAllPracticeScores(t, assessor, assessment, '4')
-  await postAccepted(t, assessor, `${assessment}/draft`, {version: '2'})
-  await postAccepted(t, chief, `${assessment}/answers`, {})
+  await postAndAssertAccepted(t, assessor, `${assessment}/draft`, {version: '2'})
+  await postAndAssertAccepted(t, chief, `${assessment}/answers`, {})
   await submitAssessmentConclusion(t, assessor, assessment)
   t.is((await chief.client.get(`${assessment}/print`)).status, 200)
   for (const {client} of strangers) t.is((await client.get(`${assessment}/print`)).status, 404)
 })
 
 test('when assessors work on paper, the chief auditor enters their scores and the completion date', async (t) => {
-  const {chief, auditor} = await auditOffice(t)
-  const assessment = await postAccepted(
+  const {chief, auditor} = await setUpAuditOffice(t)
+  const assessment = await postAndAssertAccepted(
     t,
     chief,
     externalAssessmentsUrl,
     externalAssessmentInput({kind: 'comptroller-general'}),
   )
   t.is((await chief.client.get(`${assessment}/scores`)).status, 409, 'it has not begun')
-  await postAccepted(t, chief, `${assessment}/start`)
+  await postAndAssertAccepted(t, chief, `${assessment}/start`)
   t.is((await auditor.client.get(`${assessment}/scores`)).status, 403)
   await submitAllPracticeScores(t, chief, assessment, '5')
   const typed = {summary: 'ดีเยี่ยม', version: '2'}
   t.is((await chief.client.post(`${assessment}/conclusion`, {...typed, completedOn: '16/1/2570'})).status, 422)
-  await postAccepted(t, chief, `${assessment}/conclusion`, {...typed, completedOn: '20/12/2569'})
+  await postAndAssertAccepted(t, chief, `${assessment}/conclusion`, {...typed, completedOn: '20/12/2569'})
   t.like(await readPageJson(chief, assessment), {result: {band: null}, actions: []})
 })
 
 test('a past assessment is entered from paper with the date it was reported to the governor, but a current one cannot be', async (t) => {
-  const {chief} = await auditOffice(t)
+  const {chief} = await setUpAuditOffice(t)
   const of = {kind: 'comptroller-general', year: '2565', dueOn: '30/6/2565'}
-  const assessment = await postAccepted(t, chief, externalAssessmentsUrl, externalAssessmentInput(of))
+  const assessment = await postAndAssertAccepted(t, chief, externalAssessmentsUrl, externalAssessmentInput(of))
   await submitAllPracticeScores(t, chief, assessment, '4')
   const {form} = await readPageJson(chief, `${assessment}/conclusion`)
   const typed = {summary: 'ดี', completedOn: '30/6/2565', improvementPlanOn: '1/8/2565', version: String(form.version)}
   const wrong = await chief.client.post(`${assessment}/conclusion`, {...typed, reportedOn: '1/6/2565'})
   t.is(wrong.status, 422, 'before it was completed')
-  await postAccepted(t, chief, `${assessment}/conclusion`, {...typed, reportedOn: '2/8/2565'})
+  await postAndAssertAccepted(t, chief, `${assessment}/conclusion`, {...typed, reportedOn: '2/8/2565'})
   t.like(await readPageJson(chief, assessment), {badge: {label: 'รายงานแล้ว'}, propose: null})
   t.is((await chief.client.get(`${assessment}/letter`)).status, 200)
-  await postAccepted(t, chief, `${assessment}/reopening`, {})
+  await postAndAssertAccepted(t, chief, `${assessment}/reopening`, {})
   t.is((await readPageJson(chief, assessment)).result.band, null, 'what was mistyped may be put right')
 
-  const now = await postAccepted(
+  const now = await postAndAssertAccepted(
     t,
     chief,
     externalAssessmentsUrl,
     externalAssessmentInput({kind: 'comptroller-general'}),
   )
-  await postAccepted(t, chief, `${now}/start`)
+  await postAndAssertAccepted(t, chief, `${now}/start`)
   await submitAllPracticeScores(t, chief, now, '4')
   const {version} = (await readPageJson(chief, `${now}/conclusion`)).form
   const past = {...typed, completedOn: '15/1/2570', improvementPlanOn: '', reportedOn: '15/1/2570'}
@@ -202,22 +202,22 @@ test('a past assessment is entered from paper with the date it was reported to t
 })
 
 test('an external validation of a self-assessment is prefilled with the audit unit’s reasons for its scores, but not with the scores', async (t) => {
-  const {chief} = await auditOffice(t)
+  const {chief} = await setUpAuditOffice(t)
   const validated = externalAssessmentInput({kind: 'comptroller-general', form: 'validated-self-assessment'})
-  const assessment = await postAccepted(t, chief, externalAssessmentsUrl, validated)
+  const assessment = await postAndAssertAccepted(t, chief, externalAssessmentsUrl, validated)
   t.is((await chief.client.post(`${assessment}/start`, {})).status, 409, 'there is nothing to validate')
-  const own = await postAccepted(t, chief, '/audit/quality/assessments', {year: '2570'})
+  const own = await postAndAssertAccepted(t, chief, '/audit/quality/assessments', {year: '2570'})
   await submitAllPracticeScores(t, chief, own, '4')
   await submitAssessmentConclusion(t, chief, own)
-  await postAccepted(t, chief, `${assessment}/start`)
+  await postAndAssertAccepted(t, chief, `${assessment}/start`)
   const [first = ''] = codesOf(await readPageJson(chief, assessment))
   const {form} = await readPageJson(chief, `${assessment}/practices/${first}/edit`)
   t.like(form.fields, {score: {value: ''}, reason: {value: `เหตุผลของ ${first}`}})
 })
 
 test('preparation steps are scheduled backwards from the assessment’s due date, each with its own owner and due date', async (t) => {
-  const {chief, auditor, governor} = await auditOffice(t)
-  const assessment = await postAccepted(
+  const {chief, auditor, governor} = await setUpAuditOffice(t)
+  const assessment = await postAndAssertAccepted(
     t,
     chief,
     externalAssessmentsUrl,
@@ -241,18 +241,18 @@ test('preparation steps are scheduled backwards from the assessment’s due date
   }
   t.is((await auditor.client.post(step, typed)).status, 422, 'it was not done tomorrow')
   t.is((await governor.client.post(step, {...typed, doneOn: ''})).status, 403)
-  await postAccepted(t, auditor, step, {...typed, doneOn: '15/1/2570', reference: 'มห 0017.5/9'})
+  await postAndAssertAccepted(t, auditor, step, {...typed, doneOn: '15/1/2570', reference: 'มห 0017.5/9'})
   t.is((await auditor.client.post(step, {...typed, doneOn: ''})).status, 409, 'somebody was faster')
   const [, second] = steps
-  await postAccepted(t, auditor, `${second.href}/removal`)
+  await postAndAssertAccepted(t, auditor, `${second.href}/removal`)
   const after = (await readPageJson(chief, assessment)).steps
   t.like(after[0], {owner: owner.label, reference: 'มห 0017.5/9', badge: {label: 'เสร็จแล้ว'}})
   t.is(after.length, steps.length - 1)
 })
 
 test('preparation steps link to the self-assessment and readiness pages, and a concluded self-assessment offers to mark its step done', async (t) => {
-  const {chief, governor} = await auditOffice(t)
-  const assessment = await postAccepted(
+  const {chief, governor} = await setUpAuditOffice(t)
+  const assessment = await postAndAssertAccepted(
     t,
     chief,
     externalAssessmentsUrl,
@@ -264,7 +264,7 @@ test('preparation steps link to the self-assessment and readiness pages, and a c
   t.like(await stepCalled(chief, 'รวบรวมเอกสารหลักฐาน'), {work: {href: '/audit/quality'}, tick: null})
   t.like(await stepCalled(chief, assess), {work: {href: '/audit/quality/assessments/new'}, tick: null})
   t.is((await stepCalled(governor, assess)).work, null)
-  const own = await postAccepted(t, chief, '/audit/quality/assessments', {year: '2570'})
+  const own = await postAndAssertAccepted(t, chief, '/audit/quality/assessments', {year: '2570'})
   t.like(await stepCalled(chief, assess), {work: {href: own}, tick: null})
   await submitAllPracticeScores(t, chief, own, '4')
   await submitAssessmentConclusion(t, chief, own)
@@ -274,7 +274,7 @@ test('preparation steps link to the self-assessment and readiness pages, and a c
 })
 
 test('for a unit never assessed, the five-year deadline counts from its establishment, with a warning one year ahead', async (t) => {
-  const {deps, chief, governor, unit} = await auditOffice(t)
+  const {deps, chief, governor, unit} = await setUpAuditOffice(t)
   const established = (day: string | null) =>
     writeFixture(deps, (db) => db.updateTable('unit').set({openedOn: day}).where('id', '=', unit).execute())
   async function tile() {
@@ -296,15 +296,15 @@ test('for a unit never assessed, the five-year deadline counts from its establis
 })
 
 test('the audit unit can add a custom preparation step to an external assessment', async (t) => {
-  const {chief} = await auditOffice(t)
-  const assessment = await postAccepted(t, chief, externalAssessmentsUrl, externalAssessmentInput())
-  await postAccepted(t, chief, `${assessment}/steps`, {name: 'จองห้องประชุม', dueOn: '31/3/2570', version: '0'})
+  const {chief} = await setUpAuditOffice(t)
+  const assessment = await postAndAssertAccepted(t, chief, externalAssessmentsUrl, externalAssessmentInput())
+  await postAndAssertAccepted(t, chief, `${assessment}/steps`, {name: 'จองห้องประชุม', dueOn: '31/3/2570', version: '0'})
   t.regex((await chief.client.get(assessment)).text, /จองห้องประชุม/)
 })
 
 test('unfinished preparation steps are reassigned to their owner’s successor, and finished steps keep their owner', async (t) => {
-  const {deps, chief, auditor} = await auditOffice(t)
-  const assessment = await postAccepted(
+  const {deps, chief, auditor} = await setUpAuditOffice(t)
+  const assessment = await postAndAssertAccepted(
     t,
     chief,
     externalAssessmentsUrl,
@@ -312,8 +312,8 @@ test('unfinished preparation steps are reassigned to their owner’s successor, 
   )
   const {steps} = await readPageJson(chief, assessment)
   const step = {name: 'เตรียมเอกสาร', dueOn: '1/2/2570', ownerId: auditor.caller.actor.officialId ?? '', version: '1'}
-  await postAccepted(t, chief, steps[0].href, {...step, doneOn: '15/1/2570'})
-  await postAccepted(t, chief, steps[1].href, step)
+  await postAndAssertAccepted(t, chief, steps[0].href, {...step, doneOn: '15/1/2570'})
+  await postAndAssertAccepted(t, chief, steps[1].href, step)
   const his = await loadModuleResponsibilities(deps, 'quality', auditor)
   t.true((await his.rows())[0]?.mayPass(chief.caller.ability))
   await his.passAll(chief, chief)

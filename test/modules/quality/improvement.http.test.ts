@@ -1,7 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import {listWithdrawalLinks, resubmitForm} from '../../support/audit/audit-corrections.ts'
-import {auditOffice, type Staff} from '../../support/audit/audit-office.ts'
-import {idFromPath, postAccepted, readPageJson} from '../../support/audit/audit-plans.ts'
+import {type Staff, setUpAuditOffice} from '../../support/audit/audit-office.ts'
+import {idFromPath, postAndAssertAccepted, readPageJson} from '../../support/audit/audit-plans.ts'
 import {submitWithTextFile} from '../../support/external-findings.ts'
 import {setRetirementDate} from '../../support/personnel/leaving.ts'
 import {
@@ -14,10 +14,10 @@ const assessments = '/audit/quality/assessments'
 
 /** A self-assessment that was concluded with one improvement. */
 async function improving(t: ExecutionContext) {
-  const office = await auditOffice(t)
+  const office = await setUpAuditOffice(t)
   const {chief} = office
   const assess = async (year: string, who: Staff, gap: string | null) => {
-    const address = await postAccepted(t, who, assessments, {year})
+    const address = await postAndAssertAccepted(t, who, assessments, {year})
     await submitAllPracticeScores(t, who, address, '4')
     const code: string = (await readPageJson(who, address)).groups[0].items[0].code
     if (gap) await submitPracticeForm(t, who, address, code, {gap, remedy: `แก้${gap}`})
@@ -33,7 +33,7 @@ async function improving(t: ExecutionContext) {
 async function plan(t: ExecutionContext, chief: Staff, action: string, owner: string) {
   const {form} = await readPageJson(chief, `${action}/plan`)
   const {value: remedy} = form.fields.remedy
-  await postAccepted(t, chief, `${action}/plan`, {
+  await postAndAssertAccepted(t, chief, `${action}/plan`, {
     remedy,
     ownerId: owner,
     dueOn: '31/3/2570',
@@ -53,13 +53,13 @@ test('an improvement action gets an owner and due date, is followed up, and is c
   await plan(t, chief, action, owner)
   t.is(await day(), '15 มกราคม พ.ศ. 2570', 'the plan is made with its last owner')
   t.is((await chief.client.post(`${action}/verification`, {...followed, outcome: 'closed', version: '2'})).status, 409)
-  await postAccepted(t, auditor, `${action}/follow-ups`, {...followed, outcome: 'done', version: '2'})
+  await postAndAssertAccepted(t, auditor, `${action}/follow-ups`, {...followed, outcome: 'done', version: '2'})
   const own = await auditor.client.post(`${action}/verification`, {...followed, outcome: 'closed', version: '3'})
   t.is(own.status, 403, 'it is his own')
-  await postAccepted(t, chief, `${action}/verification`, {...followed, outcome: 'not-done', version: '3'})
+  await postAndAssertAccepted(t, chief, `${action}/verification`, {...followed, outcome: 'not-done', version: '3'})
   t.is((await readPageJson(chief, action)).badge.label, 'กำลังดำเนินการ')
-  await postAccepted(t, auditor, `${action}/follow-ups`, {...followed, outcome: 'done', version: '4'})
-  await postAccepted(t, chief, `${action}/verification`, {...followed, outcome: 'closed', version: '5'})
+  await postAndAssertAccepted(t, auditor, `${action}/follow-ups`, {...followed, outcome: 'done', version: '4'})
+  await postAndAssertAccepted(t, chief, `${action}/verification`, {...followed, outcome: 'closed', version: '5'})
   const page = await readPageJson(chief, action)
   t.is(page.badge.label, 'เสร็จแล้ว')
   t.is(page.followUps.length, 4)
@@ -107,15 +107,15 @@ test('concluding a reopened assessment keeps its recommendations and the remedy 
     ownerId: auditor.caller.actor.officialId ?? '',
     dueOn: '31/3/2570',
   })
-  await postAccepted(t, chief, `${first}/reopening`)
+  await postAndAssertAccepted(t, chief, `${first}/reopening`)
   await resubmitForm(t, chief, `${first}/conclusion`, {'recommendation-1': 'ข้อเพิ่มเติม'})
-  await postAccepted(t, chief, `${first}/reopening`)
+  await postAndAssertAccepted(t, chief, `${first}/reopening`)
   await submitAssessmentConclusion(t, chief, first)
   t.deepEqual(
     (await readPageJson(chief, first)).actions.map(({remedy}: {remedy: string}) => remedy),
     ['วิธีของหน่วย', 'ข้อเพิ่มเติม'],
   )
-  await postAccepted(t, chief, `${first}/reopening`)
+  await postAndAssertAccepted(t, chief, `${first}/reopening`)
   await resubmitForm(t, chief, `${first}/removal`)
 })
 
@@ -123,7 +123,7 @@ test('the comparison shows assessments side by side, with the change for each st
   const {chief, auditor, assess} = await improving(t)
   const second = await assess('2570', auditor, 'ยังไม่ได้เผยแพร่')
   const [code = ''] = (await readPageJson(chief, second)).groups[0].items.map((each: {code: string}) => each.code)
-  await postAccepted(t, chief, `${second}/reopening`)
+  await postAndAssertAccepted(t, chief, `${second}/reopening`)
   await submitPracticeForm(t, auditor, second, code, {score: '5'})
   await submitAssessmentConclusion(t, chief, second)
   const {columns, items} = await readPageJson(chief, `${assessments}/comparison`)

@@ -1,14 +1,14 @@
 import test from 'ava'
 import {externalAssessmentRuleSubject} from '#modules/quality/assessment/external-assessment.rule-subject.ts'
-import {auditOffice} from '../../support/audit/audit-office.ts'
-import {postAccepted} from '../../support/audit/audit-plans.ts'
+import {setUpAuditOffice} from '../../support/audit/audit-office.ts'
+import {postAndAssertAccepted} from '../../support/audit/audit-plans.ts'
 import {readControlPage, submitControlForm} from '../../support/control/control.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {externalAssessmentInput, externalAssessmentsUrl} from '../../support/quality/quality.ts'
 
 test('a past assessment can be entered with only its overall result, counts as complete, and is listed as recorded later', async (t) => {
-  const {deps, chief, auditor} = await auditOffice(t, {today: '2027-01-25'})
-  const earlier = await postAccepted(
+  const {deps, chief, auditor} = await setUpAuditOffice(t, {today: '2027-01-25'})
+  const earlier = await postAndAssertAccepted(
     t,
     chief,
     externalAssessmentsUrl,
@@ -24,8 +24,13 @@ test('a past assessment can be entered with only its overall result, counts as c
         ...more,
       })
     ).status
-  const running = await postAccepted(t, chief, externalAssessmentsUrl, externalAssessmentInput({kind: 'ministry'}))
-  await postAccepted(t, chief, `${running}/start`)
+  const running = await postAndAssertAccepted(
+    t,
+    chief,
+    externalAssessmentsUrl,
+    externalAssessmentInput({kind: 'ministry'}),
+  )
+  await postAndAssertAccepted(t, chief, `${running}/start`)
   t.is(await conclude(running), 409, 'this year’s needs its scores')
   t.deepEqual([await conclude(earlier, {overall: ''}), await conclude(earlier, {overall: 'best'})], [409, 422])
   t.is(await conclude(earlier, {reportedOn: '15/7/2567'}), 303)
@@ -39,8 +44,8 @@ test('a past assessment can be entered with only its overall result, counts as c
 })
 
 test('a past assessment’s report does not print the due date as its start date, and its unsent letter is undated', async (t) => {
-  const {chief} = await auditOffice(t)
-  const earlier = await postAccepted(
+  const {chief} = await setUpAuditOffice(t)
+  const earlier = await postAndAssertAccepted(
     t,
     chief,
     externalAssessmentsUrl,

@@ -1,7 +1,7 @@
 import test from 'ava'
 import {fetchPageText} from '../../support/answers.ts'
-import {auditOffice} from '../../support/audit/audit-office.ts'
-import {postAccepted, readPageJson} from '../../support/audit/audit-plans.ts'
+import {setUpAuditOffice} from '../../support/audit/audit-office.ts'
+import {postAndAssertAccepted, readPageJson} from '../../support/audit/audit-plans.ts'
 import {writeFixture} from '../../support/audit/findings.ts'
 import {submitAllPracticeScores, submitAssessmentConclusion} from '../../support/quality/assessments.ts'
 import {externalAssessmentInput, externalAssessmentsUrl} from '../../support/quality/quality.ts'
@@ -10,12 +10,12 @@ const page = '/audit/quality'
 type Step = {name: string; badge: {tone: string}}
 
 test('the quality page starts with the external assessment deadline, and compares readiness with the concluded self-assessment', async (t) => {
-  const {deps, chief, unit} = await auditOffice(t)
+  const {deps, chief, unit} = await setUpAuditOffice(t)
   await writeFixture(deps, (db) =>
     db.updateTable('unit').set({openedOn: '2022-09-30'}).where('id', '=', unit).execute(),
   )
   t.regex(await fetchPageText(chief, page), /^[^%]*ทุก 5 ปี[^%]*ภายใน 30 กันยายน/)
-  const own = await postAccepted(t, chief, `${page}/assessments`, {year: '2570'})
+  const own = await postAndAssertAccepted(t, chief, `${page}/assessments`, {year: '2570'})
   await submitAllPracticeScores(t, chief, own, '4')
   t.regex((await readPageJson(chief, page)).againstSelf.result, /^ยังไม่มี/)
   await submitAssessmentConclusion(t, chief, own)
@@ -26,8 +26,8 @@ test('the quality page starts with the external assessment deadline, and compare
 })
 
 test('a preparation step that the records show as done is not overdue, even if no one marked it done', async (t) => {
-  const {deps, chief, governor} = await auditOffice(t)
-  const path = await postAccepted(
+  const {deps, chief, governor} = await setUpAuditOffice(t)
+  const path = await postAndAssertAccepted(
     t,
     chief,
     externalAssessmentsUrl,
@@ -37,7 +37,7 @@ test('a preparation step that the records show as done is not overdue, even if n
     (await readPageJson(governor, path)).steps.flatMap(({name, badge}: Step) => (badge.tone === 'good' ? [] : name))
   const step = 'ประเมินตนเองตามแบบของผู้ประเมิน'
   const isAsked = async () => [(await open()).includes(step), (await fetchPageText(chief, page)).includes(step)]
-  const own = await postAccepted(t, chief, `${page}/assessments`, {year: '2570'})
+  const own = await postAndAssertAccepted(t, chief, `${page}/assessments`, {year: '2570'})
   await submitAllPracticeScores(t, chief, own, '4')
   t.deepEqual(await isAsked(), [true, true])
   await submitAssessmentConclusion(t, chief, own)

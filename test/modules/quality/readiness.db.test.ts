@@ -5,11 +5,11 @@ import {type AuditUnitWorkRecords, buildAuditUnitWorkSummary} from '#modules/aud
 import {loadRuleDeadlines} from '#modules/compliance'
 import type {ConformanceCheckInput} from '#modules/quality/readiness/collector.ts'
 import {
-  collectorsByStandard,
+  conformanceCheckNamesByStandard,
   conformanceCollectors,
   readinessBaseEdition,
 } from '#modules/quality/readiness/collectors.ts'
-import {deadlineRules} from '#modules/quality/readiness/params.ts'
+import {auditDeadlineRuleIds} from '#modules/quality/readiness/params.ts'
 import {standardReadinessPercent} from '#modules/quality/readiness/readiness.ts'
 import {parseStandardsEditions} from '#modules/quality/standard/read-editions.ts'
 import {requireStandardsEdition, type Standard} from '#modules/quality/standard/standard.ts'
@@ -20,7 +20,7 @@ quick(test)(
   'at least 40 of the 52 standards get evidence from records automatically, and the others describe the evidence to add',
   (t) => {
     const codes = requireStandardsEdition(readinessBaseEdition).standards.map(({code}) => code)
-    const spoken = Object.keys(collectorsByStandard)
+    const spoken = Object.keys(conformanceCheckNamesByStandard)
     t.true(spoken.length >= 40)
     t.deepEqual(
       spoken.filter((code) => !codes.includes(code)),
@@ -57,7 +57,7 @@ quick(test)(
 
 test('an audit report that was never submitted counts against readiness from the day after its due date', async (t) => {
   const deps = await testDeps(t)
-  const {dueOn} = await loadRuleDeadlines(deps, deps.db, deadlineRules)
+  const {dueOn} = await loadRuleDeadlines(deps, deps.db, auditDeadlineRuleIds)
   const engagement = {id: 'E', kind: 'compliance', cancelledOn: null, startedOn: '2026-09-01', report: null}
   const ended = {...engagement, planItemId: null, fieldworkEndedOn: '2026-10-10', reportSubmittedOn: null}
   const rows = {engagements: [ended], findings: [], looks: new Map()} as unknown as AuditUnitWorkRecords

@@ -4,7 +4,7 @@ import type {Deps} from '#core'
 import {fixedDateClock, newId} from '#lib'
 import {type Client, serve} from '../../support/app.ts'
 import {writeFixture} from '../../support/audit/findings.ts'
-import {exampleProvince, seeded} from '../../support/example.ts'
+import {createSeededTestDeps, exampleProvince} from '../../support/example.ts'
 import {signedInClient} from '../../support/people.ts'
 import {countQueries} from '../../support/queries.ts'
 
@@ -14,7 +14,7 @@ let house: {deps: Deps; chief: Client; governor: Client}
 /** Seeds the example province once for all tests, and signs in the chief auditor and the governor. */
 test.before(async () => {
   const t = {teardown: (close: () => unknown) => closing.push(close)} as unknown as ExecutionContext
-  const deps = await seeded(t, exampleProvince)
+  const deps = await createSeededTestDeps(t, exampleProvince)
   const nobody = await serve(t, deps)
   house = {
     deps,

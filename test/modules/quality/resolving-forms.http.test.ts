@@ -5,13 +5,13 @@ import {
   findFormToFixQualityReportBreach,
 } from '#modules/quality/resolving-forms.ts'
 import {assertOpensForm} from '../../duties/linked-form.ts'
-import {auditOffice} from '../../support/audit/audit-office.ts'
-import {acknowledgeDecisionInput, idFromPath, postAccepted} from '../../support/audit/audit-plans.ts'
+import {setUpAuditOffice} from '../../support/audit/audit-office.ts'
+import {acknowledgeDecisionInput, idFromPath, postAndAssertAccepted} from '../../support/audit/audit-plans.ts'
 import {enterPastAssessment} from '../../support/audit/yearly-duties.ts'
 import {submitAllPracticeScores, submitAssessmentConclusion} from '../../support/quality/assessments.ts'
 import {assessorInput, assessorsUrl, setUpAssessmentWithAssessor} from '../../support/quality/assessors.ts'
 
-const createContext = ({deps, chief, unit}: Awaited<ReturnType<typeof auditOffice>>) => ({
+const createContext = ({deps, chief, unit}: Awaited<ReturnType<typeof setUpAuditOffice>>) => ({
   deps,
   caller: chief.caller,
   unitId: unit,
@@ -30,15 +30,15 @@ test('compliance results link to an assessment’s next step, and to the assesso
     accountName: await office.accountNameOf(await office.staff(null, 'วิทยา')),
   })
   t.is(await findFormToFixAssessmentCycleBreach(context), `${page}/start`)
-  await postAccepted(t, chief, `${page}/start`)
+  await postAndAssertAccepted(t, chief, `${page}/start`)
   await submitAllPracticeScores(t, outsider, page, '4')
   t.deepEqual(await findFormToFixAssessmentCycleBreach(context), {waitsFor: 'assessor'})
-  await postAccepted(t, outsider, `${page}/draft`, {version: '2'})
+  await postAndAssertAccepted(t, outsider, `${page}/draft`, {version: '2'})
   t.is(await findFormToFixAssessmentCycleBreach(context), `${page}#answers`)
   await assertOpensForm(t, chief.client, `${page}#answers`)
-  await postAccepted(t, chief, `${page}/answers`)
+  await postAndAssertAccepted(t, chief, `${page}/answers`)
   await submitAssessmentConclusion(t, outsider, page)
-  await postAccepted(
+  await postAndAssertAccepted(
     t,
     chief,
     `${assessorsUrl}/${member}/edit`,
@@ -51,7 +51,7 @@ test('compliance results link to an assessment’s next step, and to the assesso
 })
 
 test('a compliance result that lacks data about a past assessment links to the report form, or to the amendment form once the governor has acknowledged the report', async (t) => {
-  const office = await auditOffice(t)
+  const office = await setUpAuditOffice(t)
   const context = createContext(office)
   const page = await enterPastAssessment(t, office.chief, '2026-06-30')
   const findForms = () =>
@@ -59,8 +59,8 @@ test('a compliance result that lacks data about a past assessment links to the r
       findFormToFixExternalAssessmentBreach(idFromPath(page), fact, context),
     )
   t.deepEqual(await findForms(), [`${page}/received-report`, `${page}/received-report`])
-  const request = await postAccepted(t, office.chief, `${page}/proposal`, {route: 'governor'})
-  await postAccepted(t, office.governor, `${request}/signature`, acknowledgeDecisionInput)
+  const request = await postAndAssertAccepted(t, office.chief, `${page}/proposal`, {route: 'governor'})
+  await postAndAssertAccepted(t, office.governor, `${request}/signature`, acknowledgeDecisionInput)
   t.deepEqual(await findForms(), [`${page}/revision`, `${page}/revision`])
   t.is(await findFormToFixQualityReportBreach(2569, context), null)
 })

@@ -3,11 +3,20 @@ import {assessmentApproval} from '#modules/quality/assessment/assessment.paper.t
 import {externalAssessmentRuleSubject} from '#modules/quality/assessment/external-assessment.rule-subject.ts'
 import {documentCell, numericCell, parseDecisionContent, parseNamesAtSubmission} from '#services/approvals'
 import {resubmitForm} from '../../support/audit/audit-corrections.ts'
-import {auditOffice, type Staff} from '../../support/audit/audit-office.ts'
-import {acknowledgeDecisionInput, idFromPath, postAccepted, readPageJson} from '../../support/audit/audit-plans.ts'
+import {type Staff, setUpAuditOffice} from '../../support/audit/audit-office.ts'
+import {
+  acknowledgeDecisionInput,
+  idFromPath,
+  postAndAssertAccepted,
+  readPageJson,
+} from '../../support/audit/audit-plans.ts'
 import {submitWithTextFile} from '../../support/external-findings.ts'
 import {submitAllPracticeScores, submitAssessmentConclusion} from '../../support/quality/assessments.ts'
-import {assessedUnit, assessorAppointmentInput, setUpAssessmentWithAssessor} from '../../support/quality/assessors.ts'
+import {
+  assessorAppointmentInput,
+  setUpAssessmentWithAssessor,
+  setUpUnitUnderAssessment,
+} from '../../support/quality/assessors.ts'
 import {
   externalAssessmentInput,
   externalAssessmentsUrl,
@@ -26,7 +35,7 @@ const report = {
 }
 const readHtml = async ({client}: Staff, path: string) => (await client.get(path)).text
 const propose = (t: ExecutionContext, chief: Staff, page: string) =>
-  postAccepted(t, chief, `${page}/proposal`, {route: 'governor', note: ''})
+  postAndAssertAccepted(t, chief, `${page}/proposal`, {route: 'governor', note: ''})
 
 async function planRemedy(t: ExecutionContext, chief: Staff, page: string) {
   const plan = {remedy: 'ขอแก้คำสั่ง', ownerId: chief.caller.actor.officialId ?? '', dueOn: '30/6/2570'}
@@ -34,16 +43,16 @@ async function planRemedy(t: ExecutionContext, chief: Staff, page: string) {
 }
 
 test('the letter for an amended report cites the earlier letter, but correcting a letter number adds no citation', async (t) => {
-  const {chief, governor} = await auditOffice(t)
-  const page = await postAccepted(t, chief, newReport, report)
+  const {chief, governor} = await setUpAuditOffice(t)
+  const page = await postAndAssertAccepted(t, chief, newReport, report)
   const sendLetter = (sentLetter: string) =>
     resubmitForm(t, chief, `${page}/sending`, {sentLetter, sentOn: '15/1/2570'})
-  await postAccepted(t, governor, `${await propose(t, chief, page)}/signature`, acknowledgeDecisionInput)
+  await postAndAssertAccepted(t, governor, `${await propose(t, chief, page)}/signature`, acknowledgeDecisionInput)
   await sendLetter('มห 0017/8')
   await sendLetter('มห 0017/88')
   t.notRegex(await readHtml(chief, `${page}/letter`), /อ้างถึง/)
   await resubmitForm(t, chief, `${page}/revision`)
-  await postAccepted(t, governor, `${await propose(t, chief, page)}/signature`, acknowledgeDecisionInput)
+  await postAndAssertAccepted(t, governor, `${await propose(t, chief, page)}/signature`, acknowledgeDecisionInput)
   for (const path of [page, `${page}/letter`]) t.regex(await readHtml(chief, path), /letter\?edition(=|&#x3D;)2/)
   for (const number of [null, 'มห 0017/9', 'มห 0017/99']) {
     if (number) await sendLetter(number)
@@ -53,13 +62,13 @@ test('the letter for an amended report cites the earlier letter, but correcting 
 
 test('a quality report prints recommendation sources and the maximum score, and an approval request made before they were printed is not flagged as changed', async (t) => {
   const {chief, governor, assessor, assessment: page, deps} = await setUpStartedPeerAssessment(t)
-  const previous = await postAccepted(t, chief, newReport, report)
+  const previous = await postAndAssertAccepted(t, chief, newReport, report)
   await planRemedy(t, chief, previous)
   t.regex(await readHtml(assessor, previous), /ขอแก้คำสั่ง.*งดเป็นเจ้าหน้าที่พัสดุ/s)
   t.regex((await readPageJson(chief, page)).earlier[0].source, /กรมบัญชีกลาง.*2569/)
   await submitAllPracticeScores(t, assessor, page, '4')
-  await postAccepted(t, assessor, `${page}/draft`, {version: '2'})
-  await postAccepted(t, chief, `${page}/answers`)
+  await postAndAssertAccepted(t, assessor, `${page}/draft`, {version: '2'})
+  await postAndAssertAccepted(t, chief, `${page}/answers`)
   await submitAssessmentConclusion(t, assessor, page)
   const path = await propose(t, chief, page)
   t.regex(await readHtml(chief, `${page}/print`), /เต็ม 5.*ยังไม่ยุติ.*กรมบัญชีกลาง.*2569.*งดเป็นเจ้าหน้าที่พัสดุ.*ขอแก้คำสั่ง/s)
@@ -89,19 +98,19 @@ test('a quality report prints recommendation sources and the maximum score, and 
   t.deepEqual(await compare(), [])
   scores.rows.pop()
   t.is((await compare())?.length, 1)
-  await postAccepted(t, governor, `${path}/signature`, acknowledgeDecisionInput)
+  await postAndAssertAccepted(t, governor, `${path}/signature`, acknowledgeDecisionInput)
   await resubmitForm(t, chief, `${page}/revision`)
   await deps.db.updateTable('decision').set({content}).where('id', '=', request.id).execute()
   await resubmitForm(t, chief, `${page}/revision/removal`)
 })
 
 test('signers of a quality report are warned while an action in its improvement plan lacks an owner or a due date', async (t) => {
-  const {chief, governor} = await auditOffice(t)
+  const {chief, governor} = await setUpAuditOffice(t)
   const warning = /ยังไม่ระบุผู้รับผิดชอบหรือกำหนดเสร็จ 1 ข้อ/
-  const page = await postAccepted(t, chief, newReport, report)
+  const page = await postAndAssertAccepted(t, chief, newReport, report)
   const request = await propose(t, chief, page)
   for (const path of [`${page}/print`, request, `${request}/print`]) t.regex(await readHtml(governor, path), warning)
-  await postAccepted(t, governor, `${request}/signature`, acknowledgeDecisionInput)
+  await postAndAssertAccepted(t, governor, `${request}/signature`, acknowledgeDecisionInput)
   await planRemedy(t, chief, page)
   t.regex(await readHtml(chief, `${page}/letter`), warning)
   await resubmitForm(t, chief, `${page}/revision`)
@@ -109,10 +118,10 @@ test('signers of a quality report are warned while an action in its improvement 
 })
 
 test('the comparison shows a change as the difference of the rounded figures, skipping a received report without scores', async (t) => {
-  const {chief} = await auditOffice(t)
-  await postAccepted(t, chief, newReport, report)
+  const {chief} = await setUpAuditOffice(t)
+  await postAndAssertAccepted(t, chief, newReport, report)
   for (const year of ['2568', '2570']) {
-    const page = await postAccepted(t, chief, assessments, {year})
+    const page = await postAndAssertAccepted(t, chief, assessments, {year})
     await submitAllPracticeScores(t, chief, page, '5', {'1000.1': year === '2568' ? '3' : '4'})
     await submitAssessmentConclusion(t, chief, page)
   }
@@ -138,8 +147,8 @@ test('an appointed assessor is treated as an author of a received external repor
 })
 
 test('an assessment still in preparation switches to the edition of standards that the audit unit adopts', async (t) => {
-  const {chief} = await auditOffice(t)
-  const page = await postAccepted(t, chief, externalAssessmentsUrl, externalAssessmentInput())
+  const {chief} = await setUpAuditOffice(t)
+  const page = await postAndAssertAccepted(t, chief, externalAssessmentsUrl, externalAssessmentInput())
   const readEdition = async () => (await readPageJson(chief, page)).facts[0]
   const before = await readEdition()
   await resubmitForm(t, chief, '/audit/quality/editions/global-2024', {usedFrom: '1/10/2569'})
@@ -150,19 +159,19 @@ test('an assessment still in preparation switches to the edition of standards th
 })
 
 test('each edit of a received report can add fifteen more recommendations, as the form explains', async (t) => {
-  const {chief} = await auditOffice(t)
+  const {chief} = await setUpAuditOffice(t)
   const rows = Object.fromEntries(Array.from({length: 15}, (_, index) => [`recommendation-${index + 1}`, 'ปรับปรุง']))
   t.regex(await readHtml(chief, newReport), /15 ข้อ.*แก้ไขรายงานที่ได้รับ/)
-  const page = await postAccepted(t, chief, newReport, {...report, ...rows})
+  const page = await postAndAssertAccepted(t, chief, newReport, {...report, ...rows})
   await resubmitForm(t, chief, `${page}/received-report`, rows)
   t.is((await readPageJson(chief, page)).actions.length, 30)
 })
 
 test('an API client may omit `declaredOn`, unless the assessor’s declaration of independence is outdated', async (t) => {
-  const {chief, register} = await assessedUnit(t)
+  const {chief, register} = await setUpUnitUnderAssessment(t)
   const [recent, stale] = [await register(), await register({name: 'นายวิทยา แสงอรุณ', declaredOn: '5/1/2565'})]
   for (const kind of ['ministry', 'comptroller-general']) {
-    const team = `${await postAccepted(t, chief, externalAssessmentsUrl, externalAssessmentInput({kind}))}/assessors`
+    const team = `${await postAndAssertAccepted(t, chief, externalAssessmentsUrl, externalAssessmentInput({kind}))}/assessors`
     t.is((await chief.client.post(team, assessorAppointmentInput(stale))).status, 422)
     t.is((await chief.client.post(team, assessorAppointmentInput(recent))).status, 303)
   }
@@ -179,7 +188,7 @@ test('the assessor of a later assessment can open the earlier received report, b
     accountNameOf,
     deps,
   } = await setUpAssessmentWithAssessor(t)
-  await postAccepted(t, outsider, `${page}/notes`, {about: '', words: 'ข้อสงสัยส่วนตัว'})
+  await postAndAssertAccepted(t, outsider, `${page}/notes`, {about: '', words: 'ข้อสงสัยส่วนตัว'})
   const [note] = (await readPageJson(outsider, `${page}/notes`)).items
   await submitWithTextFile(chief, newReport, {...report, kind: 'peer', completedOn: '15/1/2570'}, 'รายงาน.txt')
   const {actions, files} = await readPageJson(chief, page)
@@ -193,8 +202,8 @@ test('the assessor of a later assessment can open the earlier received report, b
     .executeTakeFirstOrThrow()
   const name = 'นายวิทยา แสงอรุณ'
   const later = await staff(null, name)
-  const next = await postAccepted(t, chief, externalAssessmentsUrl, externalAssessmentInput({year: '2571'}))
-  await postAccepted(
+  const next = await postAndAssertAccepted(t, chief, externalAssessmentsUrl, externalAssessmentInput({year: '2571'}))
+  await postAndAssertAccepted(
     t,
     chief,
     `${next}/assessors`,
@@ -214,17 +223,17 @@ test('the assessor of a later assessment can open the earlier received report, b
 })
 
 test('when the governor acknowledged a quality report on paper, the system’s printout says that it is not the signed report', async (t) => {
-  const {chief} = await auditOffice(t)
-  const page = await postAccepted(t, chief, newReport, report)
+  const {chief} = await setUpAuditOffice(t)
+  const page = await postAndAssertAccepted(t, chief, newReport, report)
   t.notRegex(await readHtml(chief, `${page}/print`), /ไม่ใช่ฉบับที่ลงนาม/)
   await resubmitForm(t, chief, `${page}/received-report`, {reportedOn: '10/7/2569'})
   t.regex(await readHtml(chief, `${page}/print`), /10 กรกฎาคม.*2569.*ไม่ใช่ฉบับที่ลงนาม/)
 })
 
 test('a recommendation from an external assessment keeps its external source when a later self-assessment follows it up', async (t) => {
-  const {chief} = await auditOffice(t)
-  const [external] = (await readPageJson(chief, await postAccepted(t, chief, newReport, report))).actions
-  const self = await postAccepted(t, chief, assessments, {year: '2570'})
+  const {chief} = await setUpAuditOffice(t)
+  const [external] = (await readPageJson(chief, await postAndAssertAccepted(t, chief, newReport, report))).actions
+  const self = await postAndAssertAccepted(t, chief, assessments, {year: '2570'})
   await submitAllPracticeScores(t, chief, self, '5')
   const recommendations = {'recommendation-1': 'แยกงานพัสดุ', 'recommendation-2': 'แก้คำสั่งพัสดุ'}
   await resubmitForm(t, chief, `${self}/conclusion`, {summary: 'ควรปรับปรุง', ...recommendations})
@@ -240,8 +249,8 @@ test('a recommendation from an external assessment keeps its external source whe
 })
 
 test('a quality report with only one date labels it as the completion date, and an approval request with the older label is not flagged as changed', async (t) => {
-  const {chief, deps} = await auditOffice(t)
-  const page = await postAccepted(t, chief, newReport, report)
+  const {chief, deps} = await setUpAuditOffice(t)
+  const page = await postAndAssertAccepted(t, chief, newReport, report)
   const path = await propose(t, chief, page)
   const html = await readHtml(chief, `${page}/print`)
   t.regex(html, /วันที่ประเมินแล้วเสร็จ.{0,200}30 มิ\.ย\. 2569/s)
@@ -264,20 +273,20 @@ test('a quality report with only one date labels it as the completion date, and 
 })
 
 test('the page of an assessment says that it shows a draft amendment until the governor notes it', async (t) => {
-  const {chief, governor} = await auditOffice(t)
-  const page = await postAccepted(t, chief, newReport, report)
+  const {chief, governor} = await setUpAuditOffice(t)
+  const page = await postAndAssertAccepted(t, chief, newReport, report)
   const isDraft = async () => /ร่างฉบับแก้ไข/.test((await readPageJson(chief, page)).lead)
   t.false(await isDraft())
-  await postAccepted(t, governor, `${await propose(t, chief, page)}/signature`, acknowledgeDecisionInput)
+  await postAndAssertAccepted(t, governor, `${await propose(t, chief, page)}/signature`, acknowledgeDecisionInput)
   await resubmitForm(t, chief, `${page}/revision`)
   t.true(await isDraft())
-  await postAccepted(t, governor, `${await propose(t, chief, page)}/signature`, acknowledgeDecisionInput)
+  await postAndAssertAccepted(t, governor, `${await propose(t, chief, page)}/signature`, acknowledgeDecisionInput)
   t.false(await isDraft())
 })
 
 test('the report’s edit form warns if a recommendation has an improvement plan, and the history keeps a deleted plan', async (t) => {
-  const {chief} = await auditOffice(t)
-  const page = await postAccepted(t, chief, newReport, report)
+  const {chief} = await setUpAuditOffice(t)
+  const page = await postAndAssertAccepted(t, chief, newReport, report)
   const warning = /แผนปรับปรุงของข้อนี้จะถูกลบด้วย/
   t.notRegex(await readHtml(chief, `${page}/received-report`), warning)
   await planRemedy(t, chief, page)

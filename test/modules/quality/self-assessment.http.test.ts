@@ -1,9 +1,9 @@
 import test from 'ava'
-import {auditOffice} from '../../support/audit/audit-office.ts'
+import {setUpAuditOffice} from '../../support/audit/audit-office.ts'
 import {
   acknowledgeDecisionInput,
   extractFormErrors,
-  postAccepted,
+  postAndAssertAccepted,
   readPageJson,
   returnForRevisionInput,
 } from '../../support/audit/audit-plans.ts'
@@ -22,8 +22,8 @@ type Awaits = {label: string; href: string}
 const isLike = (one: Awaits) => (other: Awaits) => other.label === one.label && other.href === one.href
 
 test('the audit unit scores itself, states its overall rating, plans improvements, and reports to the governor', async (t) => {
-  const {chief, auditor, governor} = await auditOffice(t)
-  const own = await postAccepted(t, auditor, assessments, {year: '2570'})
+  const {chief, auditor, governor} = await setUpAuditOffice(t)
+  const own = await postAndAssertAccepted(t, auditor, assessments, {year: '2570'})
   const {groups} = await readPageJson(auditor, own)
   const first = groups[0].items[0].code
   await submitAllPracticeScores(t, auditor, own, '4', {[first]: '2'})
@@ -48,18 +48,18 @@ test('the audit unit scores itself, states its overall rating, plans improvement
     result: {band: 'เป็นไปตามมาตรฐาน'},
     actions: [{practice: first, owner: null}],
   })
-  const paper = await postAccepted(t, chief, `${own}/proposal`, {route: 'governor', note: ''})
+  const paper = await postAndAssertAccepted(t, chief, `${own}/proposal`, {route: 'governor', note: ''})
   t.is((await auditor.client.post(`${own}/scores`, {})).status, 409)
-  await postAccepted(t, governor, `${paper}/signature`, returnForRevisionInput)
+  await postAndAssertAccepted(t, governor, `${paper}/signature`, returnForRevisionInput)
   t.is((await readPageJson(chief, own)).badge.label, 'สรุปผลแล้ว', 'sent back it may be opened again')
-  const again = await postAccepted(t, chief, `${own}/proposal`, {route: 'governor', note: ''})
+  const again = await postAndAssertAccepted(t, chief, `${own}/proposal`, {route: 'governor', note: ''})
   const answers = (await readPageJson(governor, again)).sign.form.fields.outcome.options
   t.deepEqual(
     answers.map(({label}: {label: string}) => label),
     ['รับทราบ', 'ส่งกลับให้แก้ไข'],
     'a report for information is not approved',
   )
-  await postAccepted(t, governor, `${again}/signature`, acknowledgeDecisionInput)
+  await postAndAssertAccepted(t, governor, `${again}/signature`, acknowledgeDecisionInput)
   t.is((await readPageJson(governor, again)).badge.label, 'รับทราบแล้ว')
   t.is((await readPageJson(governor, own)).badge.label, 'รายงานแล้ว')
   const unplanned = {label: 'มอบหมายผู้รับผิดชอบข้อปรับปรุงคุณภาพ', href: '/audit/quality/improvements'}
@@ -72,34 +72,34 @@ test('the audit unit scores itself, states its overall rating, plans improvement
 })
 
 test('only one self-assessment is allowed per year, and only for a year that has begun', async (t) => {
-  const {auditor, governor} = await auditOffice(t)
-  await postAccepted(t, auditor, assessments, {year: '2570'})
+  const {auditor, governor} = await setUpAuditOffice(t)
+  await postAndAssertAccepted(t, auditor, assessments, {year: '2570'})
   t.is((await auditor.client.post(assessments, {year: '2570'})).status, 422)
   t.is((await auditor.client.post(assessments, {year: '2571'})).status, 422)
   t.is((await governor.client.post(assessments, {year: '2569'})).status, 403)
 })
 
 test('the scoring table shows each practice’s previous score and its readiness from the records', async (t) => {
-  const {chief, auditor} = await auditOffice(t)
-  const before = await postAccepted(t, auditor, assessments, {year: '2569'})
+  const {chief, auditor} = await setUpAuditOffice(t)
+  const before = await postAndAssertAccepted(t, auditor, assessments, {year: '2569'})
   await submitAllPracticeScores(t, auditor, before, '4')
   await submitAssessmentConclusion(t, chief, before)
-  const own = await postAccepted(t, auditor, assessments, {year: '2570'})
+  const own = await postAndAssertAccepted(t, auditor, assessments, {year: '2570'})
   const [line] = (await readPageJson(auditor, `${own}/scores`)).groups[0].rows
   t.regex(line.hints, /^ความพร้อมตามข้อมูลในระบบ \d+% · คะแนนครั้งก่อน 4$/)
 })
 
 test('concurrent edits to different rows of the scoring table are both saved, and edits to the same row conflict', async (t) => {
-  const {chief, auditor} = await auditOffice(t)
-  const own = await postAccepted(t, auditor, assessments, {year: '2570'})
+  const {chief, auditor} = await setUpAuditOffice(t)
+  const own = await postAndAssertAccepted(t, auditor, assessments, {year: '2570'})
   const codes: string[] = (await readPageJson(auditor, own)).groups[0].items.map(({code}: {code: string}) => code)
   const [one = '', two = ''] = codes
   const asSeen = await buildPracticeScoresInput(auditor, own, '')
   const untouched = Object.fromEntries(
     Object.entries(asSeen).map(([name, value]) => [name, /^reason/.test(name) ? '' : value]),
   )
-  await postAccepted(t, chief, `${own}/scores`, {...untouched, [`score-${one}`]: '3'})
-  await postAccepted(t, auditor, `${own}/scores`, {...untouched, [`score-${two}`]: '5'})
+  await postAndAssertAccepted(t, chief, `${own}/scores`, {...untouched, [`score-${one}`]: '3'})
+  await postAndAssertAccepted(t, auditor, `${own}/scores`, {...untouched, [`score-${two}`]: '5'})
   const scores = (await readPageJson(auditor, own)).groups[0].items.map(({score}: {score: string}) => score)
   t.deepEqual(scores.slice(0, 2), ['3', '5'])
   const both = await auditor.client.post(`${own}/scores`, {...untouched, [`score-${one}`]: '4'})
@@ -108,8 +108,8 @@ test('concurrent edits to different rows of the scoring table are both saved, an
 })
 
 test('invalid scores are reported row by row, and the scoring table keeps the input', async (t) => {
-  const {auditor} = await auditOffice(t)
-  const own = await postAccepted(t, auditor, assessments, {year: '2570'})
+  const {auditor} = await setUpAuditOffice(t)
+  const own = await postAndAssertAccepted(t, auditor, assessments, {year: '2570'})
   const [one = '', two = ''] = (await readPageJson(auditor, own)).groups[0].items.map(({code}: {code: string}) => code)
   const lines = await buildPracticeScoresInput(auditor, own, '4', {[one]: '9', [two]: 'ดี'})
   const refused = await auditor.client.post(`${own}/scores`, lines)
@@ -119,8 +119,8 @@ test('invalid scores are reported row by row, and the scoring table keeps the in
 })
 
 test('a low score requires a gap and a remedy, and an unknown practice code returns 404', async (t) => {
-  const {auditor} = await auditOffice(t)
-  const own = await postAccepted(t, auditor, assessments, {year: '2570'})
+  const {auditor} = await setUpAuditOffice(t)
+  const own = await postAndAssertAccepted(t, auditor, assessments, {year: '2570'})
   const [one = ''] = (await readPageJson(auditor, own)).groups[0].items.map(({code}: {code: string}) => code)
   const {fields} = (await readPageJson(auditor, `${own}/practices/${one}/edit`)).form
   for (const name of ['score', 'reason'])
@@ -134,28 +134,28 @@ test('a low score requires a gap and a remedy, and an unknown practice code retu
 })
 
 test('an assessment started by mistake can be removed with a reason, but a concluded one cannot', async (t) => {
-  const {chief, auditor} = await auditOffice(t)
-  const own = await postAccepted(t, auditor, assessments, {year: '2570'})
+  const {chief, auditor} = await setUpAuditOffice(t)
+  const own = await postAndAssertAccepted(t, auditor, assessments, {year: '2570'})
   t.is((await auditor.client.get(`${own}/removal`)).status, 403)
   t.is((await chief.client.post(`${own}/removal`, {reason: '', version: '1'})).status, 422)
-  await postAccepted(t, chief, `${own}/removal`, {reason: 'เลือกปีผิด', version: '1'})
+  await postAndAssertAccepted(t, chief, `${own}/removal`, {reason: 'เลือกปีผิด', version: '1'})
   t.is((await chief.client.get(own)).status, 404)
-  const next = await postAccepted(t, auditor, assessments, {year: '2570'})
+  const next = await postAndAssertAccepted(t, auditor, assessments, {year: '2570'})
   await submitAllPracticeScores(t, auditor, next, '5')
   await submitAssessmentConclusion(t, chief, next)
   t.is((await chief.client.post(`${next}/removal`, {reason: 'ไม่ใช้', version: '2'})).status, 409)
 })
 
 test('an assessment in progress can switch to a newer edition of the standards and keep its text', async (t) => {
-  const {deps, chief, auditor} = await auditOffice(t)
-  const own = await postAccepted(t, auditor, assessments, {year: '2570'})
+  const {deps, chief, auditor} = await setUpAuditOffice(t)
+  const own = await postAndAssertAccepted(t, auditor, assessments, {year: '2570'})
   await submitPracticeForm(t, auditor, own, '1000.1', {score: '2', gap: 'ไม่ได้เผยแพร่', remedy: 'เผยแพร่กฎบัตร'})
   await writeFixture(deps, (db) => db.updateTable('qualityAssessment').set({edition: 'global-2024'}).execute())
   const page = await readPageJson(chief, own)
   t.regex(page.replaced.callout.title, /มาตรฐานการตรวจสอบภายในสำหรับหน่วยงานของรัฐ/)
   t.is((await readPageJson(auditor, own)).replaced.adopt, null, 'its head says by which')
   t.is((await chief.client.post(`${own}/edition`, {version: '9'})).status, 409)
-  await postAccepted(t, chief, `${own}/edition`, {version: '1'})
+  await postAndAssertAccepted(t, chief, `${own}/edition`, {version: '1'})
   t.is((await readPageJson(chief, own)).replaced, null)
   const {form} = await readPageJson(auditor, `${own}/practices/1000.1/edit`)
   t.like(form.fields, {gap: {value: 'ไม่ได้เผยแพร่'}, remedy: {value: 'เผยแพร่กฎบัตร'}})
@@ -163,9 +163,9 @@ test('an assessment in progress can switch to a newer edition of the standards a
 })
 
 test('last year’s reasons for scores are suggested in a new self-assessment, and each is adopted only when the user confirms it', async (t) => {
-  const {chief, auditor} = await auditOffice(t)
-  await submitAllPracticeScores(t, auditor, await postAccepted(t, auditor, assessments, {year: '2569'}), '4')
-  const own = await postAccepted(t, auditor, assessments, {year: '2570'})
+  const {chief, auditor} = await setUpAuditOffice(t)
+  await submitAllPracticeScores(t, auditor, await postAndAssertAccepted(t, auditor, assessments, {year: '2569'}), '4')
+  const own = await postAndAssertAccepted(t, auditor, assessments, {year: '2570'})
   const rows = async () =>
     (await readPageJson(auditor, `${own}/scores`)).groups.flatMap((group: {rows: object[]}) => group.rows)
   const [first, second, third] = await rows()
@@ -175,7 +175,7 @@ test('last year’s reasons for scores are suggested in a new self-assessment, a
     const fields = Object.entries(await buildPracticeScoresInput(auditor, own, '4')).filter(
       ([name]) => !name.startsWith('reason'),
     )
-    await postAccepted(t, auditor, `${own}/scores`, {...Object.fromEntries(fields), ...more})
+    await postAndAssertAccepted(t, auditor, `${own}/scores`, {...Object.fromEntries(fields), ...more})
   }
   await save()
   t.notRegex((await chief.client.get(`${own}/print`)).text, /เหตุผลของ/)

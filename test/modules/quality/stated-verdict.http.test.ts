@@ -1,27 +1,31 @@
 import test from 'ava'
 import {handoverPath} from '#modules/personnel/handover/handover.ts'
 import {externalAssessmentRuleSubject} from '#modules/quality/assessment/external-assessment.rule-subject.ts'
-import {createLinkedForm} from '../../duties/linked-form.ts'
+import {createFormSubmitterForLink} from '../../duties/linked-form.ts'
 import {resubmitForm} from '../../support/audit/audit-corrections.ts'
-import {auditOffice, type Staff} from '../../support/audit/audit-office.ts'
+import {type Staff, setUpAuditOffice} from '../../support/audit/audit-office.ts'
 import {
   acknowledgeDecisionInput,
   extractFormErrors,
   idFromPath,
-  postAccepted,
+  postAndAssertAccepted,
   readPageJson,
 } from '../../support/audit/audit-plans.ts'
 import {onceOf} from '../../support/database.ts'
 import {submitWithTextFile} from '../../support/external-findings.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {submitAllPracticeScores, submitAssessmentConclusion} from '../../support/quality/assessments.ts'
-import {assessedUnit, assessorAppointmentInput, setUpAssessmentWithAssessor} from '../../support/quality/assessors.ts'
+import {
+  assessorAppointmentInput,
+  setUpAssessmentWithAssessor,
+  setUpUnitUnderAssessment,
+} from '../../support/quality/assessors.ts'
 import {
   externalAssessmentInput,
   externalAssessmentsUrl,
   setUpStartedPeerAssessment,
 } from '../../support/quality/quality.ts'
-import {scan} from '../../support/services/pen-office.ts'
+import {sampleScanUpload} from '../../support/services/pen-office.ts'
 import {watchForAuditTrailGaps} from '../../support/trail-gaps.ts'
 
 const assessments = '/audit/quality/assessments'
@@ -44,11 +48,11 @@ const readHtml = async ({client}: Staff, path: string) => (await client.get(path
 onceOf(test)(
   'one form records a report received from external assessors, which sets the next assessment’s deadline and can be corrected or withdrawn',
   async (t) => {
-    const {chief, deps} = await auditOffice(t)
+    const {chief, deps} = await setUpAuditOffice(t)
     t.deepEqual(await htmlProblems(await readHtml(chief, newReport)), [])
     const writes = await watchForAuditTrailGaps(deps)
     const page = (await submitWithTextFile(chief, newReport, report, 'รายงาน.txt')).location ?? ''
-    await postAccepted(t, chief, newReport, {...report, completedOn: '1/7/2564', reportedOn: '1/8/2564'})
+    await postAndAssertAccepted(t, chief, newReport, {...report, completedOn: '1/7/2564', reportedOn: '1/8/2564'})
     const readDueOn = async () => (await readPageJson(chief, assessments)).cycle.dueOn
     const readFacts = async () => (await externalAssessmentRuleSubject.facts(deps, {ids: [idFromPath(page)]}))[0]?.facts
     t.is(await readDueOn(), '2031-06-30')
@@ -73,7 +77,7 @@ onceOf(test)(
 )
 
 test('an invalid received report shows all its errors, and a recommendation with recorded progress cannot be deleted', async (t) => {
-  const {chief} = await auditOffice(t)
+  const {chief} = await setUpAuditOffice(t)
   const refused = await chief.client.post(newReport, {
     ...report,
     verdict: '',
@@ -82,7 +86,7 @@ test('an invalid received report shows all its errors, and a recommendation with
     edition: 'x',
   })
   t.is(extractFormErrors(refused.text).split('; ').length, 4)
-  const page = await postAccepted(t, chief, newReport, report)
+  const page = await postAndAssertAccepted(t, chief, newReport, report)
   await resubmitForm(t, chief, newReport, report, 422)
   const {id, href} = (await readPageJson(chief, page)).actions[2]
   await resubmitForm(t, chief, `${href}/follow-ups/new`, {outcome: 'progress', words: 'ขอแล้ว'})
@@ -98,11 +102,11 @@ test('a received report overrides the scores until it is withdrawn, and can be c
   t.like((await readPageJson(chief, page)).result, {band: report.verdict, percent: null})
   await resubmitForm(t, chief, `${page}/received-report/withdrawal`)
   t.like((await readPageJson(chief, page)).result, {band: null, percent: 80})
-  t.is(await postAccepted(t, chief, newReport, input), page)
-  await postAccepted(
+  t.is(await postAndAssertAccepted(t, chief, newReport, input), page)
+  await postAndAssertAccepted(
     t,
     governor,
-    `${await postAccepted(t, chief, `${page}/proposal`, {route: 'governor', note: ''})}/signature`,
+    `${await postAndAssertAccepted(t, chief, `${page}/proposal`, {route: 'governor', note: ''})}/signature`,
     acknowledgeDecisionInput,
   )
   t.is((await chief.client.get(`${page}/received-report`)).status, 409)
@@ -115,8 +119,8 @@ test('an assessor who concluded an assessment remains its author after their acc
   const {chief, outsider, assessment: page} = await setUpAssessmentWithAssessor(t)
   await resubmitForm(t, chief, `${page}/start`, {startsOn: '10/1/2570'})
   await submitAllPracticeScores(t, outsider, page, '4')
-  await postAccepted(t, outsider, `${page}/draft`, {version: '2'})
-  await postAccepted(t, chief, `${page}/answers`)
+  await postAndAssertAccepted(t, outsider, `${page}/draft`, {version: '2'})
+  await postAndAssertAccepted(t, chief, `${page}/answers`)
   await resubmitForm(t, outsider, `${page}/conclusion`, {summary: 'สรุป'}, 422)
   await submitAssessmentConclusion(t, outsider, page)
   t.is((await chief.client.get(`${page}/received-report`)).status, 409)
@@ -125,14 +129,14 @@ test('an assessor who concluded an assessment remains its author after their acc
   t.regex(await readHtml(chief, `${page}/print`), /หัวหน้าคณะผู้ประเมิน.*พิมพ์ใจ.*10 ม.ค. 2570.*ผู้สรุปผลการประเมิน/s)
   t.is((await outsider.client.get(page)).status, 403)
   await resubmitForm(t, chief, renew, {toDay: '31/1/2570'})
-  await postAccepted(t, outsider, `${page}/reopening`)
+  await postAndAssertAccepted(t, outsider, `${page}/reopening`)
 })
 
 test('a declaration of independence is valid for only one assessment, and only if it is recent', async (t) => {
-  const {chief, register} = await assessedUnit(t)
+  const {chief, register} = await setUpUnitUnderAssessment(t)
   const id = await register({declaredOn: '5/1/2565'})
   const prepare = async (kind: string) =>
-    `${await postAccepted(t, chief, externalAssessmentsUrl, externalAssessmentInput({kind}))}/assessors`
+    `${await postAndAssertAccepted(t, chief, externalAssessmentsUrl, externalAssessmentInput({kind}))}/assessors`
   const [first, second] = [await prepare('ministry'), await prepare('comptroller-general')]
   const select = async (team: string, declaredOn: string) =>
     (await chief.client.post(team, assessorAppointmentInput(id, {declaredOn}))).status
@@ -170,14 +174,14 @@ test('an assessor reads the previous report, its scan and its improvements, but 
 })
 
 test('an office can switch to another edition of the standards and define rating bands, but the bands do not set the printed rating and editions are not compared', async (t) => {
-  const {chief} = await auditOffice(t)
+  const {chief} = await setUpAuditOffice(t)
   const {choose} = await readPageJson(chief, '/audit/quality/standards?edition=global-2024')
   await resubmitForm(t, chief, choose, {bands: '80 ระดับทอง'}, 422)
   await resubmitForm(t, chief, choose, {usedFrom: '1/10/2569', bands: '0 ระดับเงิน\n๘๐ ระดับทอง'})
-  const earlier = await postAccepted(t, chief, assessments, {year: '2569', startsOn: '1/9/2569'})
+  const earlier = await postAndAssertAccepted(t, chief, assessments, {year: '2569', startsOn: '1/9/2569'})
   await submitAllPracticeScores(t, chief, earlier, '5')
   await submitAssessmentConclusion(t, chief, earlier)
-  const page = await postAccepted(t, chief, assessments, {year: '2570'})
+  const page = await postAndAssertAccepted(t, chief, assessments, {year: '2570'})
   await submitAllPracticeScores(t, chief, page, '3')
   t.regex((await readPageJson(chief, `${page}/conclusion`)).result, /100.0.*ระดับทอง/)
   await resubmitForm(t, chief, `${page}/conclusion`, {summary: 'สรุป'})
@@ -189,10 +193,10 @@ test('an office can switch to another edition of the standards and define rating
 })
 
 test('the annual report shows the external assessment status at year end, and the handover shows the current status', async (t) => {
-  const {chief} = await auditOffice(t)
-  await postAccepted(t, chief, newReport, {...report, completedOn: '1/12/2569'})
-  await postAccepted(t, chief, newReport, {...report, completedOn: '1/7/2564'})
-  const annual = await postAccepted(t, chief, '/audit/annual-reports', {year: '2569'})
+  const {chief} = await setUpAuditOffice(t)
+  await postAndAssertAccepted(t, chief, newReport, {...report, completedOn: '1/12/2569'})
+  await postAndAssertAccepted(t, chief, newReport, {...report, completedOn: '1/7/2564'})
+  const annual = await postAndAssertAccepted(t, chief, '/audit/annual-reports', {year: '2569'})
   t.regex(await readHtml(chief, `${annual}/print`), /ครบกำหนดเมื่อวันที่ 1 กรกฎาคม.*2569.*ภายนอก 3 ข้อ/)
   const handover = handoverPath(chief.caller.actor.officialId ?? '')
   for (const path of [handover, `${handover}/print`])
@@ -200,8 +204,8 @@ test('the annual report shows the external assessment status at year end, and th
 })
 
 test('a new letter omits the overall rating that an older release calculated automatically', async (t) => {
-  const {chief, deps} = await auditOffice(t)
-  const page = await postAccepted(
+  const {chief, deps} = await setUpAuditOffice(t)
+  const page = await postAndAssertAccepted(
     t,
     chief,
     externalAssessmentsUrl,
@@ -221,13 +225,16 @@ test('a new letter omits the overall rating that an older release calculated aut
 })
 
 test('a quality report cannot be submitted with a date before the assessment’s conclusion, and a date error names the conflicting event', async (t) => {
-  const {chief, governor} = await auditOffice(t)
-  const page = await postAccepted(t, chief, newReport, report)
+  const {chief, governor} = await setUpAuditOffice(t)
+  const page = await postAndAssertAccepted(t, chief, newReport, report)
   await resubmitForm(t, chief, `${page}/proposal`, {route: 'governor', proposedOn: '29/6/2569'}, 422)
-  const request = await postAccepted(t, chief, `${page}/proposal`, {route: 'governor', proposedOn: '30/6/2569'})
-  await createLinkedForm(t, chief.client, `${request}/paper`).send(
+  const request = await postAndAssertAccepted(t, chief, `${page}/proposal`, {
+    route: 'governor',
+    proposedOn: '30/6/2569',
+  })
+  await createFormSubmitterForLink(t, chief.client, `${request}/paper`).send(
     {signedOn: '1/7/2569', signer: governor.accountId, outcome: 'note'},
-    [scan],
+    [sampleScanUpload],
   )
   const version = String((await readPageJson(chief, `${page}/dates`)).form.version)
   const refused = await chief.client.post(`${page}/dates`, {completedOn: '2/7/2569', reason: 'พิมพ์ผิด', version})
@@ -235,10 +242,10 @@ test('a quality report cannot be submitted with a date before the assessment’s
 })
 
 test('the governor’s paper acknowledgement of this year’s quality report can be entered and corrected, even after an approval request was recalled', async (t) => {
-  const {chief} = await auditOffice(t)
-  const page = await postAccepted(t, chief, newReport, {...report, completedOn: '1/12/2569'})
-  const request = await postAccepted(t, chief, `${page}/proposal`, {route: 'governor'})
-  await postAccepted(t, chief, `${request}/recall`, {reason: 'รายงานแล้ว', version: '1'})
+  const {chief} = await setUpAuditOffice(t)
+  const page = await postAndAssertAccepted(t, chief, newReport, {...report, completedOn: '1/12/2569'})
+  const request = await postAndAssertAccepted(t, chief, `${page}/proposal`, {route: 'governor'})
+  await postAndAssertAccepted(t, chief, `${request}/recall`, {reason: 'รายงานแล้ว', version: '1'})
   await resubmitForm(t, chief, `${page}/received-report`, {reportedOn: '2/12/2569'})
   await resubmitForm(t, chief, `${page}/sending`, {sentLetter: 'มห 1', sentOn: '4/12/2569'})
   await resubmitForm(t, chief, `${page}/dates`, {reportedOn: '5/12/2569'}, 422)

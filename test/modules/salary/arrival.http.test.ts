@@ -4,7 +4,7 @@ import test, {type ExecutionContext} from 'ava'
 import fc from 'fast-check'
 import {addDays, formatMonth} from '#thai'
 import {salaryAmendmentsUrl, setUpSalaryAmendmentOffice} from '../../support/late-papers.ts'
-import {runJobsOrFail, treasury} from '../../support/performance/appraisals.ts'
+import {runJobsOrFail, treasuryOfficeName} from '../../support/performance/appraisals.ts'
 import {energyOfficeName, readPageModel} from '../../support/salary/salary.ts'
 
 const papers = ['february', 'promotion', 'winterIllness', 'move', 'july', 'summerIllness'] as const
@@ -103,7 +103,7 @@ async function play(t: ExecutionContext, given: Case) {
     february: () => ordered(id, 'salary', '15/2/2570', {toSalary: String(february)}),
     july: () => ordered(id, 'salary', '11/7/2570', {toSalary: String(july)}),
     promotion: () => appoint('promote', given.promotedOn, {toPositionLevel: 'ชำนาญการพิเศษ'}),
-    move: () => appoint('relocate', '2027-10-20', {toUnitId: office.id(treasury)}),
+    move: () => appoint('relocate', '2027-10-20', {toUnitId: office.id(treasuryOfficeName)}),
     winterIllness: () => sick(id, '4/1/2570', '19/2/2570'),
     summerIllness: () => sick(id, '2/8/2570', '17/9/2570'),
     '04': () => advance('04'),

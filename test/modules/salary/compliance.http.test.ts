@@ -1,5 +1,5 @@
 import test from 'ava'
-import {createLinkedForm} from '../../duties/linked-form.ts'
+import {createFormSubmitterForLink} from '../../duties/linked-form.ts'
 import {checkAndListRuleResults, setToday} from '../../duties/scenarios.ts'
 import {runJobsOrFail} from '../../support/performance/appraisals.ts'
 import {type SalaryRoundWithIssuedOrders, setUpSalaryRoundWithIssuedOrders} from '../../support/salary/ordered-round.ts'
@@ -76,6 +76,6 @@ test('an amendment’s notification letter has its own deadline, and the date of
   await save(`${round}/letters`)
   t.deepEqual(await states(), ['late 2027-06-19', 'met 2027-09-01'])
   const {mend} = await readPageModel(hr, `/compliance/results/${(await results())[0]?.id}`)
-  await createLinkedForm(t, hr, mend.href).send({letterSentOn: '2/6/2570'})
+  await createFormSubmitterForLink(t, hr, mend.href).send({letterSentOn: '2/6/2570'})
   t.deepEqual(await states(), ['met 2027-06-19', 'met 2027-09-01'])
 })

@@ -3,7 +3,7 @@ import fc from 'fast-check'
 import {calculateIncrease} from '#modules/salary/increase.ts'
 import type {SalaryLaw} from '#modules/salary/law.ts'
 import type {LineFigures} from '#modules/salary/line/line.store.ts'
-import {monthsByStatus} from '#modules/salary/line/read-records.ts'
+import {countMonthsByStatus} from '#modules/salary/line/read-records.ts'
 import {
   calculatePoolTotals,
   increaseAtPercent,
@@ -70,7 +70,7 @@ test('an increase uses the level’s upper calculation base from the threshold s
 
 test('partial months of service are prorated by the number of days in each month', (t) => {
   const months = (from: string, ...statuses: [string | null, string][]) =>
-    monthsByStatus(
+    countMonthsByStatus(
       statuses.map(([validFrom, status]) => ({validFrom, status})),
       'work',
       {from, to: '2027-03-31'},

@@ -3,7 +3,7 @@ import {extractErrorText, postAcceptedForm} from '../../support/committee/meetin
 import {htmlProblems} from '../../support/html.ts'
 import {salaryAmendmentsUrl, setUpSalaryAmendmentOffice} from '../../support/late-papers.ts'
 import {quick} from '../../support/marks.ts'
-import {runJobsOrFail, treasury} from '../../support/performance/appraisals.ts'
+import {runJobsOrFail, treasuryOfficeName} from '../../support/performance/appraisals.ts'
 import {recordedOrderInput} from '../../support/personnel/hr-desk.ts'
 import {
   energyOfficeName,
@@ -98,7 +98,7 @@ test('a grievance upheld after October amends the April and October salary round
   await issue(april.order)
   await issue((await draft('10')).order)
   await ordered(official.id, 'salary', '1/2/2570', {toSalary: '29400'})
-  const {items} = await readPageModel(hr, await april.poolOf(treasury))
+  const {items} = await readPageModel(hr, await april.poolOf(treasuryOfficeName))
   const path = `${items.find(({name}: {name: string}) => name.includes('วีระ')).href}/amendment`
   const ruling = {ownPercent: '6', remark: 'ร้องทุกข์ฟังขึ้น'}
   t.regex(extractErrorText((await submitWithOverrides(hr, path, ruling)).text), /เกินวงเงิน 543.90 บาท/)
@@ -128,7 +128,7 @@ test('each department gets its own salary order and payment list with totals, an
   await save(`${order}/issue`)
   await runJobsOrFail(t, deps)
   const paper = await text(`${ofTreasury}/print`)
-  t.regex(paper, new RegExp(`สังกัด${treasury}.*รวม 2 ราย 50,940 .* 51,430`))
+  t.regex(paper, new RegExp(`สังกัด${treasuryOfficeName}.*รวม 2 ราย 50,940 .* 51,430`))
   t.notRegex(paper, /นายเอก|พลังงาน/)
   const {pools} = await readPageModel(hr, round)
   const list = await payerList(pools.find(({name}: {name: string}) => name === energyOfficeName).payerList)
@@ -173,16 +173,16 @@ test('a promotion entered after a transfer with a later date sets the official�
   const {deps, hr, id, people, ordered} = await setUpSalaryAmendmentOffice(t)
   const {id: officialId} = people.เอก
   const file = () => deps.db.selectFrom('official').selectAll().where('id', '=', officialId).executeTakeFirst()
-  await ordered(officialId, 'relocate', '1/6/2570', {toUnitId: id(treasury), toSalary: '29000'})
+  await ordered(officialId, 'relocate', '1/6/2570', {toUnitId: id(treasuryOfficeName), toSalary: '29000'})
   const order = await ordered(officialId, 'promote', '1/2/2570', {toPositionLevel: 'ชำนาญการพิเศษ', toSalary: '28000'})
-  t.like(await file(), {unitId: id(treasury), positionLevel: 'ชำนาญการพิเศษ', salary: 2_900_000})
+  t.like(await file(), {unitId: id(treasuryOfficeName), positionLevel: 'ชำนาญการพิเศษ', salary: 2_900_000})
   const then = deps.db.selectFrom('officialPosting').selectAll().where('validFrom', '=', '2027-02-01')
   t.like(await then.execute(), [{unitId: id(energyOfficeName), positionLevel: 'ชำนาญการพิเศษ'}])
   const undo = {...recordedOrderInput, kind: 'cancel', correctsOrderId: order.split('/').at(-1) ?? ''}
   const cancelling = (await postAcceptedForm(t, hr, '/personnel/orders/recorded', undo)).replace(/\?.*/, '')
   await postAcceptedForm(t, hr, `${cancelling}/enforcement`, {version: '1'})
   await runJobsOrFail(t, deps)
-  t.like(await file(), {unitId: id(treasury), positionLevel: 'ชำนาญการ', salary: 2_900_000})
+  t.like(await file(), {unitId: id(treasuryOfficeName), positionLevel: 'ชำนาญการ', salary: 2_900_000})
 })
 
 test('an increase issued late does not override the salary of a promotion that was cancelled and reissued', async (t) => {
@@ -267,7 +267,7 @@ test('an official omitted from an issued round gets the same percentage as their
   const {hr, answered, settle, issue, somebody, score, save, salaryOf} = await setUpSalaryRoundOffice(t)
   const {round} = await answered()
   await issue((await settle(round))[0] ?? '')
-  const {id} = await somebody(treasury, {firstName: 'ตกหล่น'})
+  const {id} = await somebody(treasuryOfficeName, {firstName: 'ตกหล่น'})
   await score(['ตกหล่น ใจดี,90'])
   t.is((await readPageModel(hr, `${round}/changes`)).addedNames, 'นายตกหล่น ใจดี')
   await save(`${round}/reopening`, {reason: 'ตกหล่น'})

@@ -1,10 +1,10 @@
 import test from 'ava'
 import {
-  listAnswersAboveRecord,
+  type HrEnteredEligibilityFacts,
+  listAbsenceAnswersExceedingRecords,
   meanScore,
   mergeSalaryEligibilityData,
   type RecordedLineFacts,
-  type SalaryLineAnswers,
 } from '#modules/salary/line/line.ts'
 import type {SalaryRoundTable} from '#modules/salary/tables.ts'
 
@@ -15,7 +15,7 @@ const round = {
   ]),
 } as SalaryRoundTable
 
-const standing = (recorded: Partial<RecordedLineFacts>, answers: SalaryLineAnswers) =>
+const standing = (recorded: Partial<RecordedLineFacts>, answers: HrEnteredEligibilityFacts) =>
   mergeSalaryEligibilityData(
     {recorded: JSON.stringify({score: null, ...recorded}), answers: JSON.stringify(answers)},
     round,
@@ -43,5 +43,7 @@ test('a recorded figure takes precedence over a manually entered one, even if th
 
 test('a manually entered figure contradicts the record only if it is higher than the recorded figure', (t) => {
   const recorded = {leaveDays: 0, leaveTimes: 3, lateTimes: null} as RecordedLineFacts
-  t.deepEqual(listAnswersAboveRecord(recorded, {leaveDays: 0.5, leaveTimes: 3, lateTimes: 9}), ['leaveDays'])
+  t.deepEqual(listAbsenceAnswersExceedingRecords(recorded, {leaveDays: 0.5, leaveTimes: 3, lateTimes: 9}), [
+    'leaveDays',
+  ])
 })

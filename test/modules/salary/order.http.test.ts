@@ -8,7 +8,7 @@ import {readWordXml} from '../../support/formats/word.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {setUpAppraisalScreeningCommittee} from '../../support/integrity/screening.ts'
 import {quick} from '../../support/marks.ts'
-import {runJobsOrFail, treasury} from '../../support/performance/appraisals.ts'
+import {runJobsOrFail, treasuryOfficeName} from '../../support/performance/appraisals.ts'
 import {recordedOrderInput} from '../../support/personnel/hr-desk.ts'
 import {insertTestOfficial} from '../../support/personnel/officials.ts'
 import {
@@ -114,7 +114,7 @@ quick(test)(
     await issue(order)
     const head = await as({roles: ['unit-head'], unitId: id(energyOfficeName)})
     const deputy = await as({roles: ['deputy-governor']})
-    const ofAgency = await as({roles: ['hr-officer'], unitId: id(treasury)})
+    const ofAgency = await as({roles: ['hr-officer'], unitId: id(treasuryOfficeName)})
     const paths = [round, pool, mine.href, `${mine.href}/print`, `${round}/dpis.xlsx`, `${round}/letters/print`]
     for (const other of [people.โท.client, head, deputy, clerk, admin, ofAgency])
       for (const path of paths) t.is((await other.get(path)).status, 404, path)
@@ -148,7 +148,7 @@ test('the annex shows national IDs only to HR, records each view, and omits them
   const events = await deps.db.selectFrom('event').selectAll().execute()
   t.is(events.filter(({type}) => type === 'personnel.order.revealed').length, 4)
   t.false(JSON.stringify([events, await deps.db.selectFrom('issuedPaper').selectAll().execute()]).includes(id))
-  const ofAgency = await as({roles: ['hr-officer'], unitId: unitOf(treasury)})
+  const ofAgency = await as({roles: ['hr-officer'], unitId: unitOf(treasuryOfficeName)})
   t.deepEqual(await shownTo(ofAgency), [false, false, false])
 })
 

@@ -1,5 +1,5 @@
 import test from 'ava'
-import {wordingPath} from '#services/documents'
+import {editDocumentWordingPath} from '#services/documents'
 import {setUpSalaryAmendmentOffice} from '../../support/late-papers.ts'
 import {printedText, submitEditedWording} from '../../support/services/wording.ts'
 
@@ -8,7 +8,8 @@ test('a redrafted salary order keeps the edited wording of the order and its mem
   const {round, order, ofTreasury} = await draft('04')
   for (const [name, sentence] of Object.entries({order: 'ข้อความของเรา', 'personnel-order-request': 'ความเห็นของเรา'}))
     t.is(
-      (await submitEditedWording(hr, wordingPath(name, order.slice(-26)), (text) => `${text}\n${sentence}`)).status,
+      (await submitEditedWording(hr, editDocumentWordingPath(name, order.slice(-26)), (text) => `${text}\n${sentence}`))
+        .status,
       303,
     )
   await ordered(people.เอก.id, 'salary', '1/2/2570', {toSalary: '28500'})

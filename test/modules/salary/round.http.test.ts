@@ -4,7 +4,7 @@ import {verifyTrail} from '#services/seals'
 import {extractErrorText} from '../../support/committee/meetings.ts'
 import {testRecordedByColumns} from '../../support/compliance/rule-subjects.ts'
 import {htmlProblems} from '../../support/html.ts'
-import {moveOfficialToUnit, runJobsOrFail, treasury} from '../../support/performance/appraisals.ts'
+import {moveOfficialToUnit, runJobsOrFail, treasuryOfficeName} from '../../support/performance/appraisals.ts'
 import {insertTestLeave} from '../../support/personnel/leave.ts'
 import {prefilledValues} from '../../support/personnel/official-form.ts'
 import {insertTestOfficial} from '../../support/personnel/officials.ts'
@@ -128,7 +128,7 @@ test('service, leave, lateness, penalties and the score decide who is eligible',
   for (const [at, [why]] of cases.entries()) t.is((await row(nameOf(at))).why, why, nameOf(at))
   await save(`${round}/conditions`, {limitsWrittenOn: '1/10/2569'})
   t.is((await row(nameOf(4))).verdict, 'eligible', 'limits that were not written beforehand do not count')
-  const {items} = await readPageModel(office.hr, `${await poolOf(treasury)}?verdict=not-eligible`)
+  const {items} = await readPageModel(office.hr, `${await poolOf(treasuryOfficeName)}?verdict=not-eligible`)
   t.like(items, [{name: 'นายมานะ อดทน', why: 'คะแนนต่ำกว่าเกณฑ์'}])
 })
 
@@ -183,7 +183,7 @@ test('a score correction and a transfer during a salary round block its orders u
   await save(`${round}/proposal`)
   await save(`${round}/screening`, {screenedOn: '10/5/2570', screening: 'เห็นชอบ'})
   await score(['จัตวา ทดสอบ,91'])
-  await moveOfficialToUnit(deps, people.โท.id, id(treasury), '2027-03-15')
+  await moveOfficialToUnit(deps, people.โท.id, id(treasuryOfficeName), '2027-03-15')
   t.like(await row('จัตวา'), {grade: 'พอใช้'})
   const changes = await readPageModel(hr, `${round}/changes`)
   t.is(changes.count, 2)

@@ -7,7 +7,7 @@ import {
   loadOfficialAppraisal,
   postWithCurrentVersion,
   runJobsOrFail,
-  treasury,
+  treasuryOfficeName,
   uniformLevelsInput,
 } from '../../support/performance/appraisals.ts'
 import {setUpSalaryRoundWithIssuedOrders} from '../../support/salary/ordered-round.ts'
@@ -32,7 +32,7 @@ async function scoredForms(t: ExecutionContext) {
   }
   await office.confirmTable()
   const {round, poolOf} = await office.begin()
-  const pool = await poolOf(treasury)
+  const pool = await poolOf(treasuryOfficeName)
   const row = async (name: string) =>
     (await readPageModel(hr, pool)).items.find((each: {name: string}) => each.name.includes(name))
   return {...office, round, row}

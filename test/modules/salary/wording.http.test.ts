@@ -1,5 +1,5 @@
 import test from 'ava'
-import {wordingPath} from '#services/documents'
+import {editDocumentWordingPath} from '#services/documents'
 import {type Fields, prefilledValues} from '../../support/personnel/official-form.ts'
 import {ratesWithinBudget, readPageModel, setUpSalaryRoundOffice} from '../../support/salary/salary.ts'
 import {recordSignedCopy} from '../../support/services/signed-copies.ts'
@@ -12,7 +12,7 @@ test('HR can reword a round’s order, memorandum, announcement and letters unti
   await save(pool, ratesWithinBudget)
   const [, order = ''] = await settle(round)
   const records = {order, 'personnel-order-request': order, 'salary-percentages': round, 'salary-letter': round}
-  const editors = Object.entries(records).map(([name, path]) => wordingPath(name, path.slice(-26)))
+  const editors = Object.entries(records).map(([name, path]) => editDocumentWordingPath(name, path.slice(-26)))
   for (const [at, editor] of editors.entries()) {
     t.is((await people.เอก.client.get(editor)).status, 404)
     t.is((await submitEditedWording(hr, editor, (text) => `${text}\nข้อความเพิ่มที่ ${at}`)).status, 303)

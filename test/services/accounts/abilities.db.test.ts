@@ -16,7 +16,7 @@ import {records} from '#services/accounts/records.ts'
 import {grantsInForce} from '#services/accounts/role-grant/role-grant.store.ts'
 import {testDeps} from '../../support/app.ts'
 import {quick} from '../../support/marks.ts'
-import {person} from '../../support/people.ts'
+import {createTestPerson} from '../../support/people.ts'
 import {insertStandaloneUnit} from './office.ts'
 
 const grantOf = (role: (typeof roles)[number], accountId = 'me') => ({
@@ -30,7 +30,7 @@ const grantOf = (role: (typeof roles)[number], accountId = 'me') => ({
 
 test('an administrator has permissions for accounts and settings, but none for officials', async (t) => {
   const deps = await testDeps(t, {modules})
-  const {caller} = await person(deps, {roles: ['administrator']})
+  const {caller} = await createTestPerson(deps, {roles: ['administrator']})
   const subjects = new Set(caller.ability.rules.filter((rule) => !rule.inverted).map(({subject}) => String(subject)))
   t.false(subjects.has('Official'))
   t.false(subjects.has('all'))
@@ -87,9 +87,9 @@ quick(test)('only oversight officers and holders of the same role may confirm a 
 
 test('the trail of an account or role assignment is readable only by users who may read that record', async (t) => {
   const deps = await testDeps(t, {modules: [accounts]})
-  const admin = await person(deps, {roles: ['administrator']})
-  const governor = await person(deps, {roles: ['governor']})
-  const auditor = await person(deps, {roles: ['auditor']})
+  const admin = await createTestPerson(deps, {roles: ['administrator']})
+  const governor = await createTestPerson(deps, {roles: ['governor']})
+  const auditor = await createTestPerson(deps, {roles: ['auditor']})
   const ids = async (kind: string, {caller}: typeof admin) => {
     const readable = records[kind]?.readable(deps.db, caller.ability)
     if (!readable) return null

@@ -1,6 +1,6 @@
 import test from 'ava'
 import {newId} from '#lib'
-import {person} from '../../support/people.ts'
+import {createTestPerson} from '../../support/people.ts'
 import {
   createPasswordAccount,
   extractResponseCookies,
@@ -125,7 +125,7 @@ test('the same form sent twice makes one account', async (t) => {
 test('when two users rename an account concurrently, the second sees both names and keeps their input', async (t) => {
   const {deps, client} = await setUpAccountsOffice(t)
   const admin = client.as((await createPasswordAccount(deps, 'admin', ['administrator'])).cookie)
-  const malee = await person(deps, {name: 'มาลี'})
+  const malee = await createTestPerson(deps, {name: 'มาลี'})
   const path = `/accounts/${malee.accountId}`
   t.is((await admin.post(path, {name: 'มาลี แก้วใส', version: '1'})).location, path)
   const late = await admin.post(path, {name: 'มาลี แก้วสี', version: '1'})

@@ -6,7 +6,7 @@ import {createPasswordLink, grantRole} from '#services/accounts'
 import {createMandateByOrder} from '#services/mandates'
 import {type Client, serve, testDeps} from '../../support/app.ts'
 import {consoleCaller} from '../../support/console.ts'
-import {person} from '../../support/people.ts'
+import {createTestPerson} from '../../support/people.ts'
 import {insertOfficialFromForm} from '../../support/personnel/official-form.ts'
 import {insertTestOfficial} from '../../support/personnel/officials.ts'
 import {seedTestUnits} from '../../support/personnel/units.ts'
@@ -17,7 +17,7 @@ async function newOffice(t: ExecutionContext) {
   const unitId = (await seedTestUnits(deps)).named('จังหวัดมุกดาหาร').id
   const nobody = await serve(t, deps)
   async function staff(...roles: Role[]) {
-    const {accountId, cookie} = await person(deps, {roles, unitId})
+    const {accountId, cookie} = await createTestPerson(deps, {roles, unitId})
     return {accountId, path: `/accounts/${accountId}`, client: nobody.as(cookie)}
   }
   const admin = (await staff('administrator')).client

@@ -3,15 +3,15 @@ import {transact} from '#core'
 import {newId} from '#lib'
 import {grantRoleOverRecord} from '#services/accounts'
 import {testDeps} from '../../support/app.ts'
-import {person} from '../../support/people.ts'
+import {createTestPerson} from '../../support/people.ts'
 import {insertExampleUnits} from '../../support/personnel/province.ts'
 
 test('a user who may assign a record-scoped role to others cannot assign it to themselves', async (t) => {
   const deps = await testDeps(t)
   const {units} = await insertExampleUnits(deps)
   const unitId = units[0]?.provinceId ?? ''
-  const secretary = await person(deps, {roles: ['committee-secretary'], unitId})
-  const other = await person(deps)
+  const secretary = await createTestPerson(deps, {roles: ['committee-secretary'], unitId})
+  const other = await createTestPerson(deps)
   const give = (accountId: string) =>
     transact(deps, secretary.caller, (tx) =>
       grantRoleOverRecord(

@@ -2,7 +2,7 @@ import test, {type ExecutionContext} from 'ava'
 import {generateAccountName} from '#services/accounts/invitation/invitation.ts'
 import {serve, testDeps} from '../../support/app.ts'
 import {quick} from '../../support/marks.ts'
-import {person} from '../../support/people.ts'
+import {createTestPerson} from '../../support/people.ts'
 import {insertTestOfficial} from '../../support/personnel/officials.ts'
 import {seedTestUnits} from '../../support/personnel/units.ts'
 
@@ -30,8 +30,9 @@ async function register(t: ExecutionContext, {demo = false} = {}) {
   const plain = await insertTestOfficial(deps, office, {firstName: 'สมพร', email: null})
   await insertTestOfficial(deps, office, {firstName: 'พ้นแล้ว', status: 'พ้นจากราชการ'})
   await insertTestOfficial(deps, treasury, {firstName: 'คลัง'})
-  const admin = client.as((await person(deps, {roles: ['administrator']})).cookie)
-  const hrOver = async (unitId: string) => client.as((await person(deps, {roles: ['hr-officer'], unitId})).cookie)
+  const admin = client.as((await createTestPerson(deps, {roles: ['administrator']})).cookie)
+  const hrOver = async (unitId: string) =>
+    client.as((await createTestPerson(deps, {roles: ['hr-officer'], unitId})).cookie)
   async function slips(who: typeof admin, form: object, to = path): Promise<Slip[]> {
     const answer = await who.postJson(to, form)
     t.is(answer.status, 201, answer.text)
@@ -53,7 +54,7 @@ const names = (slips: Slip[]) => slips.map(({name}) => name.replace(/^นาย|
 
 test('one form creates accounts and invitation slips for an office and its groups, and assigns the head and contact roles', async (t) => {
   const {deps, client, province, office, head, clerk, admin, slips, grants} = await register(t)
-  await person(deps, {roles: ['governor'], unitId: province})
+  await createTestPerson(deps, {roles: ['governor'], unitId: province})
   const form = {[`take-${office}`]: 'yes', [`head-${office}`]: head, [`contact-${office}`]: clerk}
   const made = await slips(admin, {...form, contactRoles: ['auditee-contact']})
   t.deepEqual(names(made), ['มาลี', 'สมพร', 'หัวหน้า'])
@@ -110,7 +111,7 @@ test('a missing selection, or an official from another office, is reported at it
 test('HR can invite only ordinary officials of its own units, and cannot assign roles', async (t) => {
   const {deps, office, treasury, head, clerk, plain, hrOver, slips, grants} = await register(t)
   const hr = await hrOver(office)
-  const {accountId} = await person(deps, {officialId: plain, roles: ['auditee-contact'], unitId: office})
+  const {accountId} = await createTestPerson(deps, {officialId: plain, roles: ['auditee-contact'], unitId: office})
   await deps.db.updateTable('account').set({lastSignInAt: null}).where('id', '=', accountId).execute()
   t.is((await hr.postJson(path, {all: 'yes', [`head-${office}`]: clerk})).status, 422)
   for (const id of [head, plain]) t.is((await hr.postJson(`${path}/${office}`, {ids: [id]})).status, 409)
@@ -121,7 +122,7 @@ test('HR can invite only ordinary officials of its own units, and cannot assign 
 
 test('no invitation slip can be created for an account that is already in use', async (t) => {
   const {deps, office, clerk, admin} = await register(t)
-  await person(deps, {officialId: clerk})
+  await createTestPerson(deps, {officialId: clerk})
   t.is((await admin.postJson(`${path}/${office}`, {ids: [clerk]})).status, 409)
 })
 

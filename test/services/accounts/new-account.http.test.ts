@@ -1,7 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import {serve, testDeps} from '../../support/app.ts'
 import {htmlProblems} from '../../support/html.ts'
-import {person} from '../../support/people.ts'
+import {createTestPerson} from '../../support/people.ts'
 import {insertTestOfficial} from '../../support/personnel/officials.ts'
 import {seedTestUnits} from '../../support/personnel/units.ts'
 import {readOpenAlertTexts} from '../../support/services/alerts.ts'
@@ -10,8 +10,8 @@ async function office(t: ExecutionContext) {
   const deps = await testDeps(t)
   const client = await serve(t, deps)
   const unitId = (await seedTestUnits(deps)).named('จังหวัดมุกดาหาร').id
-  const admin = client.as((await person(deps, {roles: ['administrator']})).cookie)
-  const hr = client.as((await person(deps, {roles: ['hr-head'], unitId})).cookie)
+  const admin = client.as((await createTestPerson(deps, {roles: ['administrator']})).cookie)
+  const hr = client.as((await createTestPerson(deps, {roles: ['hr-head'], unitId})).cookie)
   const officialId = await insertTestOfficial(deps, unitId, {firstName: 'มานะ'})
   const form = {accountName: 'mana', person: 'มานะ ใจดี', role: 'auditor', unitId, fromDay: '15/1/2570', reason: 'ย้าย'}
   const stored = () =>
@@ -69,7 +69,7 @@ test('errors in the person, account and role fields are reported together, and n
 
 test('creating an account for a second governor needs confirmation first', async (t) => {
   const {deps, admin, unitId, form, stored} = await office(t)
-  await person(deps, {roles: ['governor'], unitId})
+  await createTestPerson(deps, {roles: ['governor'], unitId})
   const confirmed = (html: string) => /name="confirmed" value="([^"]*)"/.exec(html)?.[1] ?? ''
   const send = (html: string) => admin.post('/accounts', {...form, role: 'governor', confirmed: confirmed(html)})
   const asked = await send((await admin.get('/accounts/new')).text)

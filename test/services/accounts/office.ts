@@ -4,7 +4,7 @@ import {type Clock, newId} from '#lib'
 import {accounts} from '#services/accounts'
 import {hashPassword} from '#services/accounts/password/password.ts'
 import {type Client, serve, type TestResponse, testDay, testDeps} from '../../support/app.ts'
-import {person} from '../../support/people.ts'
+import {createTestPerson} from '../../support/people.ts'
 
 /** A clock that stands still until the test moves it. */
 type MovedClock = Clock & {forward(seconds: number): void}
@@ -64,7 +64,7 @@ export async function createPasswordAccount(
   unitId: string | null = null,
 ) {
   hash ??= hashPassword(testAccountPassword)
-  const made = await person(deps, {roles, unitId, name: `ผู้ทดสอบ ${accountName}`})
+  const made = await createTestPerson(deps, {roles, unitId, name: `ผู้ทดสอบ ${accountName}`})
   await deps.db
     .updateTable('account')
     .set({accountName, passwordHash: await hash})

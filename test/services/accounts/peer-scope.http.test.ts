@@ -10,7 +10,7 @@ import {overseerRoles} from '#services/alerts'
 import {createMandateByOrder} from '#services/mandates'
 import {type Client, serve, testDay, testDeps} from '../../support/app.ts'
 import {consoleCaller} from '../../support/console.ts'
-import {endRoles, person} from '../../support/people.ts'
+import {createTestPerson, endRoles} from '../../support/people.ts'
 import {insertStandaloneUnit} from './office.ts'
 
 const clerk = 'agency-hr-clerk'
@@ -30,11 +30,11 @@ async function twoAgencies(t: ExecutionContext) {
   const treasury = await unitBelow(province, 'คลัง')
   const lands = await unitBelow(province, 'ที่ดิน')
   const branch = await unitBelow(treasury, 'สาขา')
-  const admin = await person(deps, {roles: ['administrator']})
+  const admin = await createTestPerson(deps, {roles: ['administrator']})
   const operator = await consoleCaller(deps)
 
   async function staff(unitId: string, ...roles: Role[]) {
-    const {accountId, cookie} = await person(deps, {roles, unitId})
+    const {accountId, cookie} = await createTestPerson(deps, {roles, unitId})
     return {accountId, ...nobody.as(cookie)}
   }
   async function grant(accountId: string, role: Role, scopeId: string, caller = admin.caller) {

@@ -2,7 +2,7 @@ import test, {type ExecutionContext} from 'ava'
 import {migrate, transact, translator} from '#core'
 import {responsibilities} from '#services/accounts/role-grant/responsibilities.ts'
 import type {Staff} from '../../support/audit/audit-office.ts'
-import {postAccepted, readPageJson} from '../../support/audit/audit-plans.ts'
+import {postAndAssertAccepted, readPageJson} from '../../support/audit/audit-plans.ts'
 import {insertTestCommittee, insertTestMember} from '../../support/committee/committees.ts'
 import {agendaItemInput} from '../../support/committee/meetings.ts'
 import {openReleasedDatabase} from '../../support/released.ts'
@@ -43,12 +43,16 @@ test('a past meeting keeps its chair after the chair’s role and account end, u
     name: 'ผู้ว่าราชการจังหวัด',
   })
   const meetingOn = (heldOn: string) =>
-    postAccepted(t, secretary, '/meetings', {committeeId, heldOn, startsAt: '09:30', place: 'ศาลากลาง'})
+    postAndAssertAccepted(t, secretary, '/meetings', {committeeId, heldOn, startsAt: '09:30', place: 'ศาลากลาง'})
   const meetings = [await meetingOn('18/1/2570'), await meetingOn('15/1/2570'), await meetingOn('22/1/2570')]
   await deps.db.updateTable('meeting').set({heldOn: '2027-01-08'}).where('heldOn', '=', '2027-01-18').execute()
-  await postAccepted(t, secretary, `${meetings[1]}/items`, agendaItemInput())
-  await postAccepted(t, secretary, `${meetings[1]}/notice`, {letter: 'มห 0017/ว 12', sentOn: '5/1/2570', version: '1'})
-  await postAccepted(t, secretary, `${meetings[1]}/arrivals`, {memberId})
+  await postAndAssertAccepted(t, secretary, `${meetings[1]}/items`, agendaItemInput())
+  await postAndAssertAccepted(t, secretary, `${meetings[1]}/notice`, {
+    letter: 'มห 0017/ว 12',
+    sentOn: '5/1/2570',
+    version: '1',
+  })
+  await postAndAssertAccepted(t, secretary, `${meetings[1]}/arrivals`, {memberId})
   const chairs = () =>
     Array.fromAsync(meetings, async (path) =>
       JSON.stringify({...(await readPageJson(secretary, path)), history: null}).includes(name),
@@ -56,7 +60,7 @@ test('a past meeting keeps its chair after the chair’s role and account end, u
   t.deepEqual(await chairs(), [true, true, true])
   await end({})
   t.deepEqual(await chairs(), [true, true, false])
-  await postAccepted(t, admin, `/accounts/${governor.accountId}/closure`, order)
+  await postAndAssertAccepted(t, admin, `/accounts/${governor.accountId}/closure`, order)
   t.deepEqual(await chairs(), [true, true, false])
   await end({isMistake: 'on'})
   t.false((await chairs())[0])
@@ -108,7 +112,7 @@ test('overlapping governors cause a warning until the first governor’s role ha
   t.is((await grant(/name="confirmed" value="(\w+)"/.exec(text)?.[1] ?? '')).status, 303)
   const path = await pathOf(next)
   for (const page of [path, '/role-orders/new']) t.true((await hr.client.get(page)).text.includes(warning), page)
-  await postAccepted(t, hr, `${path}/confirmation`, {version: '1'})
+  await postAndAssertAccepted(t, hr, `${path}/confirmation`, {version: '1'})
   for (const {client} of [admin, hr]) t.regex((await client.get('/')).text, /ผู้ว่าราชการจังหวัด: นายเดิม ครองเมือง และ/)
   await end({lastDay: '31/1/2570'})
   t.notRegex((await admin.client.get('/')).text, /ผู้ดำรงตำแหน่งซ้อนกัน/)

@@ -4,7 +4,7 @@ import {findAccountActor} from '#services/accounts'
 import {files} from '#services/files'
 import {fromPaper} from '#services/from-paper'
 import {mandates} from '#services/mandates'
-import {roleOrderTasks} from '#services/mandates/role-order.tasks.ts'
+import {loadRoleAppointmentOrderTasks} from '#services/mandates/role-order.tasks.ts'
 import {sampleFileBytes} from '../../support/services/files.ts'
 import {createPasswordAccount, insertStandaloneUnit, setUpAccountsOffice} from './office.ts'
 
@@ -47,7 +47,7 @@ test('once there is a head of HR, a governor’s role assignment is confirmed by
   const hr = await grant('hr', 'hr-head')
   const tasksOf = async (accountId: string) => {
     const actor = (await findAccountActor(deps.db, accountId, deps.clock.today())) as Actor
-    return roleOrderTasks(deps, {actor, ability: await deps.abilityOf(actor)})
+    return loadRoleAppointmentOrderTasks(deps, {actor, ability: await deps.abilityOf(actor)})
   }
   const front = await grant('front', 'front-office')
   await hr.own.postJson(`/accounts/grants/${front.id}/confirmation`, {version: 1})

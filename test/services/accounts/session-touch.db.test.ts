@@ -3,11 +3,11 @@ import test from 'ava'
 import {addMs} from '#lib'
 import {createSessionActivityRecorder} from '#services/accounts/session/session.store.ts'
 import {testDeps} from '../../support/app.ts'
-import {person} from '../../support/people.ts'
+import {createTestPerson} from '../../support/people.ts'
 
 test('a session’s last-seen time is written after a delay during steady use, and immediately after a pause', async (t) => {
   const deps = await testDeps(t)
-  await person(deps)
+  await createTestPerson(deps)
   const read = () => deps.db.selectFrom('session').select(['id as sessionId', 'lastSeenAt']).executeTakeFirstOrThrow()
   const touch = createSessionActivityRecorder(deps)
   const afterPause = addMs(deps.clock.now(), 30 * 60_000)

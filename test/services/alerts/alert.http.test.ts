@@ -1,7 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import {type Role, transact} from '#core'
 import {setUpEmptyInstallation} from '../../support/new-office.ts'
-import {person} from '../../support/people.ts'
+import {createTestPerson} from '../../support/people.ts'
 import {readOpenAlerts, readOpenAlertTexts} from '../../support/services/alerts.ts'
 
 async function office(t: ExecutionContext) {
@@ -13,7 +13,7 @@ async function office(t: ExecutionContext) {
     .where('kind', '=', 'province')
     .executeTakeFirstOrThrow()
   async function staff(role: Role) {
-    const who = await person(deps, {roles: [role], unitId: province.id})
+    const who = await createTestPerson(deps, {roles: [role], unitId: province.id})
     return {...who, client: nobody.as(who.cookie)}
   }
   const [hr, auditor, chief] = [await staff('hr-head'), await staff('chief-auditor'), await staff('head-of-office')]

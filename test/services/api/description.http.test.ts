@@ -13,11 +13,11 @@ import {findRoutePattern, loadModuleRoutes} from '#web'
 import {accessByRoute, isAccountAllowed} from '../../support/addresses.ts'
 import {type Client, serve, testDeps} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
-import {exampleProvince, seeded} from '../../support/example.ts'
+import {createSeededTestDeps, exampleProvince} from '../../support/example.ts'
 import {isWindows} from '../../support/folder.ts'
 import {findInstalledProgram} from '../../support/installed.ts'
 import {quick} from '../../support/marks.ts'
-import {person, signedInClient} from '../../support/people.ts'
+import {createTestPerson, signedInClient} from '../../support/people.ts'
 import {createApiClient} from '../../support/services/tokens.ts'
 
 const once = onceOf(test)
@@ -28,7 +28,7 @@ const faults = (schema: object, value: unknown) =>
 
 once('the API description is valid OpenAPI 3.1 and lists every route with its path parameters', async (t) => {
   const deps = await testDeps(t)
-  await person(deps)
+  await createTestPerson(deps)
   const nobody = await serve(t, deps)
   const document = (await nobody.get('/api/openapi.json')).json()
   const validator = new Validator()
@@ -68,7 +68,7 @@ const values: Record<string, string> = {year: '2500', asOf: '2020-01-01', knownO
 type Parameter = {name?: string; schema: {enum?: string[]}}
 
 once('the example’s list endpoints match their OpenAPI schemas and filters', async (t) => {
-  const deps = await seeded(t, exampleProvince)
+  const deps = await createSeededTestDeps(t, exampleProvince)
   const nobody = await serve(t, deps)
   const {paths} = (await nobody.get('/api/openapi.json')).json()
   const described = Object.keys(paths).filter((path) => paths[path].get?.tags.includes('lists'))
@@ -125,7 +125,7 @@ async function* pagesIn(deps: Deps, nobody: Client, routeOf: (href: string) => s
 }
 
 once('the example’s JSON pages and form fields match the OpenAPI description', async (t) => {
-  const deps = await seeded(t, exampleProvince)
+  const deps = await createSeededTestDeps(t, exampleProvince)
   const nobody = await serve(t, deps)
   const {stack} = await loadModuleRoutes(deps)
   const document = (await nobody.get('/api/openapi.json')).text.replaceAll('#/components/schemas/', '#/$defs/')
@@ -181,7 +181,7 @@ once(
 once(
   'an API client that follows every link never sees a disciplinary case, a national ID or a petitioner’s name',
   async (t) => {
-    const deps = await seeded(t, exampleProvince)
+    const deps = await createSeededTestDeps(t, exampleProvince)
     const {db, keys} = deps
     const nobody = await serve(t, deps)
     const secrets = [
@@ -223,7 +223,7 @@ quick(once)('the API manual contains the same curl and Power Query examples as t
 // Skipped on Windows, where jq ends its lines with CRLF.
 if (!isWindows && ['sh', 'curl', 'jq'].every(findInstalledProgram))
   once('the manual’s curl example reads every page of a list, and fails without a token', async (t) => {
-    const deps = await seeded(t, exampleProvince)
+    const deps = await createSeededTestDeps(t, exampleProvince)
     const hr = await signedInClient(deps, await serve(t, deps), 'hr-head')
     const {secret} = await createApiClient(hr, {areas: ['personnel'], access: 'read'})
     const [, script = ''] = /```sh\n(\(\s+next=.+?)```/s.exec(manual) ?? []

@@ -6,7 +6,7 @@ import {redirectAfterChange} from '#web'
 import {type Client, serve, testDeps} from '../../support/app.ts'
 import {consoleCaller} from '../../support/console.ts'
 import {onceOf} from '../../support/database.ts'
-import {person} from '../../support/people.ts'
+import {createTestPerson} from '../../support/people.ts'
 import {seedTestUnits} from '../../support/personnel/units.ts'
 import {setCurrentDay} from '../../support/secrecy.ts'
 import {setUpTwoFactorAuthOffice} from '../../support/services/mfa.ts'
@@ -18,8 +18,12 @@ const stateAt = async (owner: Client) => (await owner.getJson('/account/tokens')
 
 test('requiring a second factor for a role permanently revokes the API tokens of users who have that role but no second factor', async (t) => {
   const {deps, nobody, owner, demand} = await setUpTwoFactorAuthOffice(t)
-  const {cookie, accountId} = await person(deps, {roles: ['hr-head']})
-  const owners = [nobody.as(cookie), (await owner(['hr-head'])).client, nobody.as((await person(deps)).cookie)]
+  const {cookie, accountId} = await createTestPerson(deps, {roles: ['hr-head']})
+  const owners = [
+    nobody.as(cookie),
+    (await owner(['hr-head'])).client,
+    nobody.as((await createTestPerson(deps)).cookie),
+  ]
   const programs = await Promise.all(owners.map((each) => createApiClient(each)))
   await demand(['hr-head'])
   t.is(await stateAt(nobody.as(cookie)), 'ended')
@@ -36,7 +40,7 @@ test('a token is revoked on the start date of a role that requires a second fact
   const scopeId = (await seedTestUnits(deps)).named('จังหวัดมุกดาหาร').id
   await demand(['hr-officer'])
   async function officerFrom(fromDay: string) {
-    const {cookie, accountId} = await person(deps)
+    const {cookie, accountId} = await createTestPerson(deps)
     const program = await createApiClient(nobody.as(cookie))
     const grant = {role: 'hr-officer', scopeKind: 'unit', scopeId, fromDay, toDay: null, reason: 'ย้าย'} as const
     await transact(deps, await consoleCaller(deps), (tx) => grantRole(tx, accountId, grant, {alone: true}))
@@ -53,8 +57,8 @@ test('a token is revoked on the start date of a role that requires a second fact
 test('adding a required second factor revokes earlier tokens, even unused ones, but adding a voluntary factor revokes none', async (t) => {
   const {deps, nobody, addApp, demand} = await setUpTwoFactorAuthOffice(t)
   await demand(['hr-head'])
-  const volunteer = nobody.as((await person(deps)).cookie)
-  const {cookie, accountId} = await person(deps, {roles: ['hr-officer']})
+  const volunteer = nobody.as((await createTestPerson(deps)).cookie)
+  const {cookie, accountId} = await createTestPerson(deps, {roles: ['hr-officer']})
   const client = nobody.as(cookie)
   const programs = [await createApiClient(volunteer), await createApiClient(client)]
   // Simulates a role that was assigned in advance reaching its start date. The row is updated directly, because no
@@ -81,7 +85,7 @@ onceOf(test)('a new route is closed to API tokens by default, even if its path r
       },
     },
   }
-  const {cookie} = await person(deps, {roles: ['hr-head']})
+  const {cookie} = await createTestPerson(deps, {roles: ['hr-head']})
   const hr = (await serve(t, {...deps, modules: [novelty, ...deps.modules]})).as(cookie)
   const {get, post} = await createApiClient(hr)
   for (const path of paths) t.deepEqual([(await hr.get(path)).status, (await get(path)).status], [200, 403], path)

@@ -2,7 +2,7 @@ import test from 'ava'
 import {z} from 'zod'
 import {type Client, serve} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
-import {exampleProvince, seeded} from '../../support/example.ts'
+import {createSeededTestDeps, exampleProvince} from '../../support/example.ts'
 import {signedInClient} from '../../support/people.ts'
 
 type Schema = {description?: string; properties?: Record<string, Schema>; items?: Schema; anyOf?: Schema[]}
@@ -41,7 +41,7 @@ function fieldsIn(value: unknown, above = ''): string[] {
 onceOf(test)(
   'for every role, the main lists return exactly the documented fields, and each field has a description',
   async (t) => {
-    const deps = await seeded(t, exampleProvince)
+    const deps = await createSeededTestDeps(t, exampleProvince)
     const nobody = await serve(t, deps)
     const {paths} = (await nobody.get('/api/openapi.json')).json()
     const clients = new Map<string, Client>()

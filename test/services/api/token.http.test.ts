@@ -13,7 +13,7 @@ import {setUpReferralOffice} from '../../support/damrongtham/links.ts'
 import {onceOf} from '../../support/database.ts'
 import {listInvalidFields} from '../../support/integrity/dockets.ts'
 import {quick} from '../../support/marks.ts'
-import {person} from '../../support/people.ts'
+import {createTestPerson} from '../../support/people.ts'
 import {seedTestUnits} from '../../support/personnel/units.ts'
 import {setCurrentDay, takeOverAccount} from '../../support/secrecy.ts'
 import {generateTotpCode, setUpTwoFactorAuthOffice} from '../../support/services/mfa.ts'
@@ -28,7 +28,7 @@ async function office(t: ExecutionContext) {
   const province = (await seedTestUnits(deps)).named('จังหวัดมุกดาหาร').id
   const nobody = await serve(t, deps)
   async function as(...roles: Role[]) {
-    const {cookie, accountId} = await person(deps, {roles, unitId: province, name: 'นางสมศรี ใจดี'})
+    const {cookie, accountId} = await createTestPerson(deps, {roles, unitId: province, name: 'นางสมศรี ใจดี'})
     return {...nobody.as(cookie), accountId}
   }
   return {deps, province, nobody, as, hr: await as('hr-head'), admin: await as('administrator')}

@@ -20,7 +20,7 @@ import {insertDecision, insertDecisionSteps} from '#services/approvals/decision.
 import {buildDecisionStep} from '#services/approvals/steps.ts'
 import type {DecisionStepTable} from '#services/approvals/tables.ts'
 import {testDeps} from '../../support/app.ts'
-import {person} from '../../support/people.ts'
+import {createTestPerson} from '../../support/people.ts'
 import {insertExampleUnits} from '../../support/personnel/province.ts'
 
 const matters = ['audit-charter', 'purchase']
@@ -134,7 +134,7 @@ test('for every role, lists of approval requests, steps and mandates match the r
   const {some} = await house(deps)
   const staff = []
   for (const role of roles)
-    staff.push({role, ...(await person(deps, {roles: [role], unitId: unitFor(role, some) ?? null}))})
+    staff.push({role, ...(await createTestPerson(deps, {roles: [role], unitId: unitFor(role, some) ?? null}))})
   const all = await filled(
     deps,
     some,
@@ -153,8 +153,8 @@ test('for every role, lists of approval requests, steps and mandates match the r
 test('for any delegation or acting orders, lists match row-level permissions, and each order covers only its document types, amount limit and agencies', async (t) => {
   const deps = await testDeps(t)
   const {some} = await house(deps)
-  const me = await person(deps, {roles: [], unitId: null})
-  const other = await person(deps)
+  const me = await createTestPerson(deps, {roles: [], unitId: null})
+  const other = await createTestPerson(deps)
   const all = await filled(deps, some, [me.accountId, other.accountId])
   const mandate: fc.Arbitrary<Mandate> = fc.record({
     id: fc.uuid(),

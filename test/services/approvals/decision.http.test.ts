@@ -1,9 +1,9 @@
 import test, {type ExecutionContext} from 'ava'
-import {auditOffice, type Staff} from '../../support/audit/audit-office.ts'
+import {type Staff, setUpAuditOffice} from '../../support/audit/audit-office.ts'
 import {htmlProblems} from '../../support/html.ts'
 
 async function proposed(t: ExecutionContext, route = 'governor') {
-  const office = await auditOffice(t)
+  const office = await setUpAuditOffice(t)
   const {chief} = office
   const made = await chief.client.post('/audit/charter', {text: 'ข้อ 1 วัตถุประสงค์\n\nข้อ 2 อำนาจหน้าที่'})
   t.is(made.status, 303, made.text)

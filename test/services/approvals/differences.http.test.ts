@@ -3,7 +3,7 @@ import {transact} from '#core'
 import {loadApprovalKinds, submitForApproval} from '#services/approvals'
 import type {TestResponse} from '../../support/app.ts'
 import type {Staff} from '../../support/audit/audit-office.ts'
-import {planItemInput, postAccepted, setUpAuditPlanning} from '../../support/audit/audit-plans.ts'
+import {planItemInput, postAndAssertAccepted, setUpAuditPlanning} from '../../support/audit/audit-plans.ts'
 import {confirmAsSecondPerson} from '../../support/personnel/comparison.ts'
 import {readOpenAlertTexts} from '../../support/services/alerts.ts'
 import {
@@ -14,7 +14,7 @@ import {
   signRequestOnScreen,
 } from '../../support/services/paper-office.ts'
 import {createPaperSignatureActions} from '../../support/services/pen.ts'
-import {requestIdFromPath, scan} from '../../support/services/pen-office.ts'
+import {requestIdFromPath, sampleScanUpload} from '../../support/services/pen-office.ts'
 
 const approve = {outcome: 'approve'}
 const hasTask = async ({client}: Staff) => (await client.get('/')).text.includes('แก้ไขเอกสารที่ลงนามแล้ว')
@@ -57,7 +57,7 @@ test('an approval request whose record has since changed cannot be approved on s
   t.regex((await clerk.client.get(`${paper}/print`)).text, /อย่าเพิ่งเสนอลงนาม/)
   t.like((await readApprovalPage(await staff('front-office', 'หน้าห้อง'), paper)).differences, {items: [], update: null})
   t.is((await governor.client.post(`${paper}/update`)).status, 403)
-  const again = await postAccepted(t, clerk, `${paper}/update`)
+  const again = await postAndAssertAccepted(t, clerk, `${paper}/update`)
   t.is((await clerk.client.post(`${paper}/update`)).status, 409)
   t.is((await signRequestOnScreen(office, deputy, again, {outcome: 'agree'})).status, 303)
   t.is((await signRequestOnScreen(office, governor, again, approve)).status, 303)
@@ -78,11 +78,12 @@ test('a colleague cannot resubmit an outdated approval request if that would let
   bought.colleagues.push(colleague.accountId)
   const papers = [await proposed({by: author}), await proposed({by: author})]
   for (const paper of papers) await change(paper)
-  await postAccepted(t, colleague, `${papers[0]}/update`)
+  await postAndAssertAccepted(t, colleague, `${papers[0]}/update`)
   await mandate(author)
   t.regex((await colleague.client.post(`${papers[1]}/update`)).text, /ต้องเป็นผู้ปรับเอกสารให้ตรงกับข้อมูลล่าสุดด้วยตนเอง/)
   t.is(
-    (await signRequestOnScreen(office, author, await postAccepted(t, author, `${papers[1]}/update`), approve)).status,
+    (await signRequestOnScreen(office, author, await postAndAssertAccepted(t, author, `${papers[1]}/update`), approve))
+      .status,
     403,
   )
 })
@@ -117,7 +118,7 @@ for (const isSecret of [false, true])
     const reason = {reason: 'แก้ไขตามบันทึกที่ 5'}
     t.is((await clerk.client.get(amend)).status, 200)
     t.is((await governor.client.post(amend, reason)).status, 403)
-    await postAccepted(t, clerk, amend, reason)
+    await postAndAssertAccepted(t, clerk, amend, reason)
     t.false(await hasTask(clerk))
     t.is(String(await readOpenAlertTexts(governor.client)).includes('ปิดงานแก้ไขเอกสาร'), !isSecret)
   })
@@ -137,14 +138,14 @@ test('batch signing and the signing folder report requests that differ from thei
     'signer-governor': governor.accountId,
     'signedOn-governor': '15/1/2570',
   }
-  const folder = await clerk.client.upload('/decisions/folder', signed, scan)
+  const folder = await clerk.client.upload('/decisions/folder', signed, sampleScanUpload)
   t.regex(await flashOf(clerk, folder), /2 เรื่อง.*ไม่ตรงกับข้อมูลปัจจุบัน 1 เรื่อง/)
 })
 
 test('a plan’s paper approval can be withdrawn after holidays change, but a paper decision to return the plan cannot be withdrawn after the plan is edited', async (t) => {
   const office = await setUpAuditPlanning(t)
   const {auditor, chief, governor, plan} = office
-  await postAccepted(t, auditor, `${plan}/items`, planItemInput(office))
+  await postAndAssertAccepted(t, auditor, `${plan}/items`, planItemInput(office))
   const returned = await office.propose()
   const sendBack = () =>
     postPaperSignature(office, chief, returned, {
@@ -158,11 +159,11 @@ test('a plan’s paper approval can be withdrawn after holidays change, but a pa
   await sendBack()
   t.is(await takeBack(), 303)
   await confirmAsSecondPerson(governor.client, await sendBack())
-  await postAccepted(t, auditor, `${plan}/items`, planItemInput(office, {what: 'ตรวจยานพาหนะ'}))
+  await postAndAssertAccepted(t, auditor, `${plan}/items`, planItemInput(office, {what: 'ตรวจยานพาหนะ'}))
   t.is(await takeBack(), 409)
   const pen = createPaperSignatureActions(t, chief.client, await office.propose(), governor.accountId)
   await pen.record('approve', '15/1/2570', governor.client)
-  await postAccepted(t, await office.staff('hr-head', 'บุคคล'), '/settings/holidays', {
+  await postAndAssertAccepted(t, await office.staff('hr-head', 'บุคคล'), '/settings/holidays', {
     day: '10/11/2570',
     name: 'วันหยุดพิเศษ',
     reason: 'มติ',

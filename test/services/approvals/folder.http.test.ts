@@ -7,7 +7,7 @@ import {readApprovalPage} from '../../support/services/paper-office.ts'
 import {
   extractErrorFields,
   requestIdFromPath,
-  scan,
+  sampleScanUpload,
   setUpPaperSigningOffice,
 } from '../../support/services/pen-office.ts'
 
@@ -22,7 +22,8 @@ async function folder(t: ExecutionContext) {
     'signer-governor': office.governorId,
     'signedOn-governor': '12/1/2570',
   }
-  const send = (more = {}, by = office.clerk) => by.client.upload('/decisions/folder', {...signed, ...more}, scan)
+  const send = (more = {}, by = office.clerk) =>
+    by.client.upload('/decisions/folder', {...signed, ...more}, sampleScanUpload)
   const states = async () =>
     (await office.deps.db.selectFrom('decision').select('state').orderBy('id').execute()).map(({state}) => state)
   return {...office, papers, query, send, states}

@@ -2,7 +2,7 @@ import test from 'ava'
 import type {Office} from '#core'
 import {listDocumentSigners} from '#services/approvals'
 import {loadLastSignatureLines, readApprovalPage, signRequestOnScreen} from '../../support/services/paper-office.ts'
-import {extractErrorFields, scan, setUpPaperSigningOffice} from '../../support/services/pen-office.ts'
+import {extractErrorFields, sampleScanUpload, setUpPaperSigningOffice} from '../../support/services/pen-office.ts'
 
 const approved = {outcome: 'approve', signedOn: '12/1/2570'}
 
@@ -131,17 +131,18 @@ test('the front office can record a signature without a scan, and the front offi
   const office = await setUpPaperSigningOffice(t)
   const front = await office.staff('front-office', 'หน้าห้อง')
   const paper = await office.waiting()
-  t.is((await front.client.upload(`${paper}/scans`, {}, scan)).status, 403, 'nothing is signed yet')
+  t.is((await front.client.upload(`${paper}/scans`, {}, sampleScanUpload)).status, 403, 'nothing is signed yet')
   t.is((await front.client.post(`${paper}/paper`, {...approved, signer: office.governorId, version: '1'})).status, 303)
   t.true((await readApprovalPage(office.clerk, paper)).lacksScan)
-  t.is((await office.auditor.client.upload(`${paper}/scans`, {}, scan)).status, 404)
-  for (const {client} of [front, office.clerk]) t.is((await client.upload(`${paper}/scans`, {}, scan)).status, 303)
+  t.is((await office.auditor.client.upload(`${paper}/scans`, {}, sampleScanUpload)).status, 404)
+  for (const {client} of [front, office.clerk])
+    t.is((await client.upload(`${paper}/scans`, {}, sampleScanUpload)).status, 303)
   t.like(await readApprovalPage(office.clerk, paper), {lacksScan: false, files: {length: 2}})
 
   const wrong = {wrongScans: (await readApprovalPage(office.clerk, paper)).files[0].id, reason: 'แนบผิดฉบับ'}
-  t.is((await front.client.upload(`${paper}/scans`, wrong, scan)).status, 403, 'it may not read them')
-  t.is((await office.clerk.client.upload(`${paper}/scans`, {...wrong, wrongScans: 'x'}, scan)).status, 422)
-  t.is((await office.clerk.client.upload(`${paper}/scans`, wrong, scan)).status, 303)
+  t.is((await front.client.upload(`${paper}/scans`, wrong, sampleScanUpload)).status, 403, 'it may not read them')
+  t.is((await office.clerk.client.upload(`${paper}/scans`, {...wrong, wrongScans: 'x'}, sampleScanUpload)).status, 422)
+  t.is((await office.clerk.client.upload(`${paper}/scans`, wrong, sampleScanUpload)).status, 303)
   t.is((await office.clerk.client.get(`/files/${wrong.wrongScans}`)).status, 404)
 })
 

@@ -1,6 +1,6 @@
 import test from 'ava'
 import {transact, translator} from '#core'
-import {wipeServiceData} from '#services/disposal'
+import {wipeDataAttachedToRecords} from '#services/disposal'
 import {activeEmblemCategory, emblemRecord} from '#services/documents/emblem/emblem.store.ts'
 import {storeFile} from '#services/files'
 import {changeSettings} from '#services/settings'
@@ -44,7 +44,7 @@ test('the submitter can give a decided memorandum its document number, which is 
   t.deepEqual(extractErrorFields(await clerk.client.post(form, {letter: 'มห 0017.5/1', version: '1'})), ['reason'])
   t.is((await clerk.client.post(form, {letter: 'มห 0017.5/1', reason: 'พิมพ์ผิด', version: '0'})).status, 409)
   const {subject, subjectId} = await deps.db.selectFrom('decision').selectAll().executeTakeFirstOrThrow()
-  await transact(deps, await consoleCaller(deps), (tx) => wipeServiceData(tx, {[subject]: [subjectId]}))
+  await transact(deps, await consoleCaller(deps), (tx) => wipeDataAttachedToRecords(tx, {[subject]: [subjectId]}))
   t.deepEqual(await deps.db.selectFrom('signedOriginal').select('id').execute(), [])
 })
 

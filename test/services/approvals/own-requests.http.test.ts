@@ -3,12 +3,16 @@ import {runComplianceCheck} from '#modules/compliance'
 import {changeOfficial} from '../../modules/compliance/support.ts'
 import type {Staff} from '../../support/audit/audit-office.ts'
 import {endRoles} from '../../support/people.ts'
-import {agreementIndicatorInputs, agreementOffice, postExpectingRedirect} from '../../support/performance/agreements.ts'
+import {
+  agreementIndicatorInputs,
+  postExpectingRedirect,
+  setUpAgreementOffice,
+} from '../../support/performance/agreements.ts'
 import {postOfficialCorrection} from '../../support/personnel/official-form.ts'
 import {insertTestOfficial} from '../../support/personnel/officials.ts'
 import {readApprovalPage} from '../../support/services/paper-office.ts'
 
-type Office = Awaited<ReturnType<typeof agreementOffice>>
+type Office = Awaited<ReturnType<typeof setUpAgreementOffice>>
 
 async function passesToSuccessor(t: ExecutionContext, {deps, hr, chief, staff}: Office, paper: string) {
   const has = async ({client}: Staff) => [
@@ -25,7 +29,7 @@ async function passesToSuccessor(t: ExecutionContext, {deps, hr, chief, staff}: 
 }
 
 test('a pending approval request for an agreement passes to the next head of HR', async (t) => {
-  const office = await agreementOffice(t)
+  const office = await setUpAgreementOffice(t)
   const {hr} = office
   const path = await office.drafted()
   for (const each of agreementIndicatorInputs) await postExpectingRedirect(t, hr.client, `${path}/indicators`, each)
@@ -38,7 +42,7 @@ test('a pending approval request for an agreement passes to the next head of HR'
 })
 
 test('a pending request for a rule exception passes to the next person responsible for those records', async (t) => {
-  const office = await agreementOffice(t)
+  const office = await setUpAgreementOffice(t)
   const {deps, hr, id} = office
   const subjectId = await insertTestOfficial(deps, id('สำนักงานจังหวัดมุกดาหาร'))
   await changeOfficial(deps, subjectId, {retiresOn: '2060-10-01'})
@@ -54,7 +58,7 @@ test('a pending request for a rule exception passes to the next person responsib
 })
 
 test('a request that an official submitted for their own agreement passes to HR only after the official leaves service', async (t) => {
-  const {deps, hr, head, drafted} = await agreementOffice(t)
+  const {deps, hr, head, drafted} = await setUpAgreementOffice(t)
   const path = await drafted()
   for (const each of agreementIndicatorInputs) await postExpectingRedirect(t, hr.client, `${path}/indicators`, each)
   const {version} = (await readApprovalPage(head, `${path}/proposal`)).form

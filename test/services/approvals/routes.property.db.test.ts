@@ -4,9 +4,9 @@ import {modules} from '#app/modules.ts'
 import {approverOffices, type Caller, type Deps, type Tx, transact} from '#core'
 import {Refusal} from '#lib'
 import {
+  type ApprovalRouteTemplate,
   type DecisionTable,
   listDecisionSteps,
-  type RouteTemplate,
   recordCurrentStepFromPaper,
   signApprovalRequest,
   submitForApproval,
@@ -16,20 +16,20 @@ import {listLatestApprovalSteps} from '#services/approvals/decision.ts'
 import type {DecisionStepTable} from '#services/approvals/tables.ts'
 import {testDeps} from '../../support/app.ts'
 import {createFakePurchases} from '../../support/audit/purchases.ts'
-import {propertyRunCount} from '../../support/database.ts'
-import {person, type TestPerson} from '../../support/people.ts'
+import {getPropertyTestRunCount} from '../../support/database.ts'
+import {createTestPerson, type TestPerson} from '../../support/people.ts'
 import {insertExampleUnits} from '../../support/personnel/province.ts'
 
 /** Every approval route in which two approvers sign, one for each party. */
 const twoSided = approverOffices.flatMap((maker, at) =>
-  approverOffices.slice(at + 1).map((receiver): RouteTemplate => {
+  approverOffices.slice(at + 1).map((receiver): ApprovalRouteTemplate => {
     const steps = [maker, receiver].map((office) => ({office, kind: 'signature' as const}))
     return {id: `${maker} ${receiver}`, label: 'audit.route.governor', steps}
   }),
 )
 
 /** Every approval route made of any subset of opinion steps followed by a deciding approver. */
-const decided = approverOffices.slice(1).flatMap((last, at): RouteTemplate[] =>
+const decided = approverOffices.slice(1).flatMap((last, at): ApprovalRouteTemplate[] =>
   [0, 1, 2, 3, 4, 5, 6, 7].flatMap((choice) => {
     const before = approverOffices.slice(0, at + 1).filter((_, bit) => choice & (1 << bit))
     if (choice >= 1 << (at + 1)) return []
@@ -72,14 +72,14 @@ test('after any sequence of actions, a request has at most one current step, and
   const {id} = await insertExampleUnits(deps)
   const unitId = id('จังหวัดมุกดาหาร')
   const holders: TestPerson[] = []
-  for (const office of approverOffices) holders.push(await person(deps, {roles: [office], unitId}))
+  for (const office of approverOffices) holders.push(await createTestPerson(deps, {roles: [office], unitId}))
   // One person holds every approver role, and another holds two.
   holders.push(
-    await person(deps, {roles: [...approverOffices], unitId}),
-    await person(deps, {roles: ['deputy-governor', 'governor'], unitId}),
+    await createTestPerson(deps, {roles: [...approverOffices], unitId}),
+    await createTestPerson(deps, {roles: ['deputy-governor', 'governor'], unitId}),
   )
-  const front = await person(deps, {roles: ['front-office', 'deputy-governor'], unitId})
-  holders.push(front, await person(deps))
+  const front = await createTestPerson(deps, {roles: ['front-office', 'deputy-governor'], unitId})
+  holders.push(front, await createTestPerson(deps))
   const ends = new Map<string, number>()
   await fc.assert(
     fc.asyncProperty(
@@ -103,9 +103,9 @@ test('after any sequence of actions, a request has at most one current step, and
         ends.set(ended, (ends.get(ended) ?? 0) + 1)
       },
     ),
-    {numRuns: propertyRunCount(150)},
+    {numRuns: getPropertyTestRunCount(150)},
   )
-  if (propertyRunCount(150) < 150) return
+  if (getPropertyTestRunCount(150) < 150) return
   for (const state of ['approved', 'noted', 'ordered', 'rejected', 'returned', 'recalled', 'open'])
     t.true(ends.has(state), `some papers end ${state}: ${JSON.stringify([...ends])}`)
 })

@@ -1,7 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import type {Staff} from '../../support/audit/audit-office.ts'
 import {paperApprovalInput, submitWithScan} from '../../support/audit/audit-paper.ts'
-import {postAccepted} from '../../support/audit/audit-plans.ts'
+import {postAndAssertAccepted} from '../../support/audit/audit-plans.ts'
 import {readApprovalPage} from '../../support/services/paper-office.ts'
 import {extractErrorFields, setUpPaperSigningOffice} from '../../support/services/pen-office.ts'
 import {printedText} from '../../support/services/wording.ts'
@@ -10,7 +10,7 @@ const letter = 'มห 0017.5/88'
 
 async function draftedCharter(t: ExecutionContext) {
   const office = await setUpPaperSigningOffice(t)
-  const charter = await postAccepted(t, office.auditor, '/audit/charter', {text: 'กฎบัตร'})
+  const charter = await postAndAssertAccepted(t, office.auditor, '/audit/charter', {text: 'กฎบัตร'})
   const print = `${charter}/print`
   const scanFor = async ({client}: Staff) => /href="(\/files\/\w+)"/.exec((await client.get(print)).text)?.[1]
   const approved = {signer: office.governorId, outcome: 'approve', signedOn: '15/1/2570'}
@@ -19,7 +19,7 @@ async function draftedCharter(t: ExecutionContext) {
 
 test('one form records a signed document’s number, date, scan and the signer’s text changes, and the archived document shows them', async (t) => {
   const {deps, chief, staff, charter, print, record, approved, scanFor} = await draftedCharter(t)
-  const request = await postAccepted(t, chief, `${charter}/proposal`, {route: 'governor', note: ''})
+  const request = await postAndAssertAccepted(t, chief, `${charter}/proposal`, {route: 'governor', note: ''})
   t.regex((await chief.client.get(`${request}/paper`)).text, /name="letter".*name="scan".*name="signerChanges"/s)
   t.deepEqual(
     extractErrorFields(await record(request, {...approved, letter, outcome: 'reject', words: 'ไม่ครบ'}, chief)),
@@ -38,7 +38,7 @@ test('one form records a signed document’s number, date, scan and the signer�
 
 test('withdrawing a wrongly entered paper signature also removes the document number and the signer’s text changes', async (t) => {
   const {chief, charter, print, record, approved, versionOf} = await draftedCharter(t)
-  const request = await postAccepted(t, chief, `${charter}/proposal`, {route: 'governor', note: ''})
+  const request = await postAndAssertAccepted(t, chief, `${charter}/proposal`, {route: 'governor', note: ''})
   t.is((await record(request, {...approved, letter, signerChanges: 'ตัดวรรคท้าย'}, chief)).status, 303)
   const stepId = (await readApprovalPage(chief, request)).steps[0].id
   await chief.client.post(`${request}/mistake`, {stepId, reason: 'ผิดเรื่อง', version: await versionOf(request)})
@@ -62,7 +62,7 @@ test('entering an approval that was signed on paper adds its number and scan to 
 
 test('a document number entered while approval is pending appears on the archived memorandum', async (t) => {
   const {chief, charter, print, record, approved} = await draftedCharter(t)
-  const request = await postAccepted(t, chief, `${charter}/proposal`, {route: 'governor', note: ''})
+  const request = await postAndAssertAccepted(t, chief, `${charter}/proposal`, {route: 'governor', note: ''})
   t.is((await chief.client.post(`${request}/number`, {letter, version: '0'})).status, 303)
   t.is((await record(request, {...approved, signerChanges: 'ตัดวรรคท้าย'}, chief)).status, 303)
   for (const address of [print, `${request}/print`]) t.true((await printedText(chief.client, address)).includes(letter))

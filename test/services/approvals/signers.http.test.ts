@@ -9,10 +9,10 @@ import {formatDay} from '#thai'
 import {absenceRulePath, setUpComplianceOffice} from '../../modules/compliance/law-office.ts'
 import {setUpFindingResponses} from '../../support/answers.ts'
 import {serve, testDeps} from '../../support/app.ts'
-import {scan, setUpAuditUnitWithDraftPlan, submitWithScan} from '../../support/audit/audit-paper.ts'
-import {instructionDecisionInput, postAccepted} from '../../support/audit/audit-plans.ts'
+import {sampleScanUpload, setUpAuditUnitWithDraftPlan, submitWithScan} from '../../support/audit/audit-paper.ts'
+import {instructionDecisionInput, postAndAssertAccepted} from '../../support/audit/audit-plans.ts'
 import {extractErrorText} from '../../support/committee/meetings.ts'
-import {exampleProvince, seeded} from '../../support/example.ts'
+import {createSeededTestDeps, exampleProvince} from '../../support/example.ts'
 import {quick} from '../../support/marks.ts'
 import {clientForAccountId} from '../../support/people.ts'
 import {confirmAsSecondPerson, isAwaitingVerification} from '../../support/personnel/comparison.ts'
@@ -31,7 +31,7 @@ async function actorOf({db, clock}: Deps, accountId: string | null) {
   return actor
 }
 
-const waiting: Office = (t) => seeded(t, exampleProvince)
+const waiting: Office = (t) => createSeededTestDeps(t, exampleProvince)
 
 /**
  * Returns a test setup function for a document type that has no pending approval request in the example data. The
@@ -41,7 +41,7 @@ const waiting: Office = (t) => seeded(t, exampleProvince)
 const again =
   (table?: keyof Database): Office =>
   async (t, matter) => {
-    const deps = await seeded(t, exampleProvince)
+    const deps = await createSeededTestDeps(t, exampleProvince)
     const {subjectId, proposedBy} = await latest(deps, matter).executeTakeFirstOrThrow()
     if (table)
       await deps.db
@@ -65,7 +65,7 @@ const offices: Record<string, Office> = {
   },
   async 'annual-audit-plan'(t) {
     const {deps, chief, plan} = await setUpAuditUnitWithDraftPlan(t)
-    await postAccepted(t, chief, `${plan}/proposal`, {route: 'governor', note: ''})
+    await postAndAssertAccepted(t, chief, `${plan}/proposal`, {route: 'governor', note: ''})
     return deps
   },
   'annual-audit-report': again('annualAuditReport'),
@@ -84,13 +84,16 @@ const offices: Record<string, Office> = {
     const office = await setUpFindingResponses(t)
     const id = await office.issued()
     await office.answers(id)
-    await postAccepted(t, office.auditor, `${office.report}/orders`, {
+    await postAndAssertAccepted(t, office.auditor, `${office.report}/orders`, {
       agencyId: office.agency,
       what: 'ให้เรียกเงินคืน',
       byWhen: '',
     })
-    await postAccepted(t, office.governor, `${await office.sendsUp()}/signature`, instructionDecisionInput)
-    await postAccepted(t, office.chief, `${await office.withdraws(id)}/proposal`, {route: 'governor', note: ''})
+    await postAndAssertAccepted(t, office.governor, `${await office.sendsUp()}/signature`, instructionDecisionInput)
+    await postAndAssertAccepted(t, office.chief, `${await office.withdraws(id)}/proposal`, {
+      route: 'governor',
+      note: '',
+    })
     return office.deps
   },
   'gift-policy': again('giftPolicy'),
@@ -163,7 +166,7 @@ for (const [matter, office] of Object.entries(offices))
       if (currentStep(await listDecisionSteps(db, id))?.id !== step.id) continue
       const signature = {outcome: listStepOutcomes(step.kind)[0], signedOn: formatDay(clock.today(), 'th', 'short')}
       const record = (who: Record<string, string>) =>
-        submitWithScan(typist, `/decisions/${id}/paper`, {...signature, ...who}, [{...scan, field: 'scan'}])
+        submitWithScan(typist, `/decisions/${id}/paper`, {...signature, ...who}, [{...sampleScanUpload, field: 'scan'}])
       const refusal = async (signerName: string) =>
         extractFieldError(await record({signer: 'typed', signerName}), 'signerName')
       if (step === steps.at(-1)) {

@@ -1,11 +1,11 @@
 import test, {type ExecutionContext} from 'ava'
 import {type Role, recordKinds, translator} from '#core'
-import {responsibilities} from '#services/approvals/responsibilities.ts'
+import {approvalResponsibilities} from '#services/approvals/responsibilities.ts'
 import type {Staff} from '../../support/audit/audit-office.ts'
 import {endRoles} from '../../support/people.ts'
 import {insertTestOfficial} from '../../support/personnel/officials.ts'
 import {loadCurrentCaller, readApprovalPage, signRequestOnScreen} from '../../support/services/paper-office.ts'
-import {requestIdFromPath, scan, setUpPaperSigningOffice} from '../../support/services/pen-office.ts'
+import {requestIdFromPath, sampleScanUpload, setUpPaperSigningOffice} from '../../support/services/pen-office.ts'
 
 const pay = /31,230/
 
@@ -83,7 +83,7 @@ test('the Chief of the Provincial Office sees no salaries in an order’s memora
   await signRequestOnScreen(office, head, paper, {outcome: 'agree'})
   t.is((await office.approve(hr)).status, 303)
   const {action} = await readApprovalPage(hr, (await readApprovalPage(hr, order)).scan)
-  t.is((await hr.client.upload(action, {}, {...scan, field: 'file'})).status, 303)
+  t.is((await hr.client.upload(action, {}, {...sampleScanUpload, field: 'file'})).status, 303)
   await office.deps.db.updateTable('personnelOrder').set({issued: 1}).execute()
   const governor = await office.as('governor')
   for (const path of [paper, order]) {
@@ -92,7 +92,7 @@ test('the Chief of the Provincial Office sees no salaries in an order’s memora
     t.is((await head.client.get(href)).status, 404)
     const {text} = await head.client.get(path)
     t.regex(text, /มีไฟล์แนบ แต่ไม่แสดง/)
-    t.false(text.includes(href) || text.includes(scan.name))
+    t.false(text.includes(href) || text.includes(sampleScanUpload.name))
   }
   t.deepEqual([await hides(chief, 'Decision', paper), await hides(chief, 'Order', order)], [true, true])
 })
@@ -120,12 +120,12 @@ test('a scan that covers several approval requests can be opened only by users w
   const purchase = await waiting()
   const papers = [paper, purchase].map((each) => `${requestIdFromPath(each)}.1`)
   const signed = {papers, 'signer-governor': governorId, 'signedOn-governor': '15/1/2570'}
-  t.is((await (await as('front-office')).client.upload('/decisions/folder', signed, scan)).status, 303)
+  t.is((await (await as('front-office')).client.upload('/decisions/folder', signed, sampleScanUpload)).status, 303)
   const governor = await as('governor')
   const [{href}] = (await readApprovalPage(governor, purchase)).files
   t.is((await governor.client.get(href)).status, 200)
   t.is((await clerk.client.get(href)).status, 404)
-  await clerk.client.upload(`${purchase}/scans`, {}, scan)
+  await clerk.client.upload(`${purchase}/scans`, {}, sampleScanUpload)
   const [shared, own] = (await readApprovalPage(clerk, purchase)).files
   t.is(shared.href, '')
   t.is((await clerk.client.get(own.href)).status, 200)
@@ -138,7 +138,13 @@ test('an approval request returned for revision is listed in the submitter’s h
   await endRoles(deps, hr.accountId)
   const successor = await as('hr-head')
   const holder = {officialId: '', accountId: hr.accountId, name: ''}
-  const [item] = await responsibilities['approval-request'].of(deps.db, holder, '2027-01-15', translator('th'), deps)
+  const [item] = await approvalResponsibilities['approval-request'].of(
+    deps.db,
+    holder,
+    '2027-01-15',
+    translator('th'),
+    deps,
+  )
   t.is(item?.href, paper)
   t.deepEqual([item?.mayRead(successor.caller.ability), item?.mayRead(chief.caller.ability)], [true, false])
   t.true(await isOnToday(successor))

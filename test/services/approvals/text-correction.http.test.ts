@@ -9,14 +9,14 @@ import {
   setUpAuditUnitWithDraftPlan,
   submitWithScan,
 } from '../../support/audit/audit-paper.ts'
-import {planItemInput, postAccepted, readPageJson} from '../../support/audit/audit-plans.ts'
+import {planItemInput, postAndAssertAccepted, readPageJson} from '../../support/audit/audit-plans.ts'
 import {auditableInput, riskScoreInput} from '../../support/audit/auditables.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {
   agreementIndicatorInputs,
-  agreementOffice,
   postExpectingRedirect,
   readAgreementPage,
+  setUpAgreementOffice,
 } from '../../support/performance/agreements.ts'
 import {confirmAsSecondPerson, isAwaitingVerification} from '../../support/personnel/comparison.ts'
 import {sampleFileBytes} from '../../support/services/files.ts'
@@ -76,8 +76,8 @@ test('a correction to an item of a plan approved on paper applies once a second 
 test('every part of a plan approved on paper can be corrected, as long as the plan keeps one item and has its scan', async (t) => {
   const office = await setUpAuditUnitWithDraftPlan(t)
   const {plan, chief, agency, staff, record, mark, deps} = office
-  const road = await postAccepted(t, chief, '/audit/universe', auditableInput(agency, {year: '2570'}))
-  await postAccepted(t, chief, `${road}/risk`, riskScoreInput('3'))
+  const road = await postAndAssertAccepted(t, chief, '/audit/universe', auditableInput(agency, {year: '2570'}))
+  await postAndAssertAccepted(t, chief, `${road}/risk`, riskScoreInput('3'))
   await record(`${plan}/from-paper`, paperApprovalInput)
   const {client} = await staff('hr-head', 'ผู้ตรวจเทียบ')
   t.regex((await correct(chief, plan, /removal$/)).text, /อย่างน้อยหนึ่งรายการ/)
@@ -102,8 +102,8 @@ test('a plan version signed in Mukda cannot be corrected, even if the previous v
   t.is((await add('items')).status, 409, 'the form of the draft stays shut')
   const waiting = await add('correction/items/new')
   t.true(isAwaitingVerification(waiting))
-  await postAccepted(t, chief, `${plan}/editions`, {reason: 'เพิ่มงาน'})
-  const request = await postAccepted(t, chief, `${plan}/proposal`, {route: 'governor', note: ''})
+  await postAndAssertAccepted(t, chief, `${plan}/editions`, {reason: 'เพิ่มงาน'})
+  const request = await postAndAssertAccepted(t, chief, `${plan}/proposal`, {route: 'governor', note: ''})
   t.is((await signRequestOnScreen(office, governor, request, {outcome: 'approve'})).status, 303)
   t.regex((await add('correction/items/new')).text, /ไม่ใช่ฉบับที่คัดลอกจากเอกสาร/)
   await t.throwsAsync(confirmAsSecondPerson(governor.client, waiting), {message: /409/})
@@ -112,13 +112,13 @@ test('a plan version signed in Mukda cannot be corrected, even if the previous v
 
 test('a long-term plan approved on paper can be corrected until an annual plan cites it', async (t) => {
   const {chief, agency, staff, record} = await setUpAuditUnitWithDraftPlan(t)
-  const plan = await postAccepted(t, chief, '/audit/long-term-plans', {
+  const plan = await postAndAssertAccepted(t, chief, '/audit/long-term-plans', {
     fromYear: '2569',
     toYear: '2573',
     strategy: 'เดิม',
   })
   const audit = {what: 'การเงิน', agencyId: agency, kind: 'financial', years: '2570'}
-  await postAccepted(t, chief, `${plan}/items`, audit)
+  await postAndAssertAccepted(t, chief, `${plan}/items`, audit)
   await record(`${plan}/from-paper`, paperApprovalInput)
   const {client} = await staff('hr-head', 'ผู้ตรวจเทียบ')
   await confirmAsSecondPerson(client, await correct(chief, plan, /correction\/edit$/, {strategy: 'ตามความเสี่ยง'}))
@@ -126,7 +126,7 @@ test('a long-term plan approved on paper can be corrected until an annual plan c
   await confirmAsSecondPerson(client, await correct(chief, plan, /removal$/))
   await confirmAsSecondPerson(client, await correct(chief, plan, /items.*edit$/, {what: 'พัสดุ'}))
   t.regex((await chief.client.get(`${plan}/print`)).text, /ตามความเสี่ยง.*พัสดุ/s)
-  await postAccepted(t, chief, '/audit/plans', {year: '2571'})
+  await postAndAssertAccepted(t, chief, '/audit/plans', {year: '2571'})
   t.regex((await chief.client.post(`${plan}/correction/items/new`, {...audit, correctionReason})).text, /อ้างอิงแผน/)
 })
 
@@ -134,7 +134,7 @@ const signature = {doneOn: '15/10/2569', signer: 'นายลงนาม ด�
 
 /** Sets up an agreement that was signed on paper. Its first indicator has a result of 85, which scores 4. */
 async function agreementFromPaper(t: ExecutionContext) {
-  const office = await agreementOffice(t, {today: '2027-04-25'})
+  const office = await setUpAgreementOffice(t, {today: '2027-04-25'})
   const {hr} = office
   const path = await office.drafted()
   for (const each of agreementIndicatorInputs) await postExpectingRedirect(t, hr.client, `${path}/indicators`, each)
@@ -182,7 +182,7 @@ test('the person who verifies a correction also sees changed fields that the doc
 test('the verification page for an item’s removal names that item, and not the renumbered items after it', async (t) => {
   const office = await setUpAuditUnitWithDraftPlan(t)
   const {plan, chief, governor, record} = office
-  await postAccepted(t, chief, `${plan}/items`, {...planItemInput(office), what: 'ยานพาหนะ'})
+  await postAndAssertAccepted(t, chief, `${plan}/items`, {...planItemInput(office), what: 'ยานพาหนะ'})
   await record(`${plan}/from-paper`, paperApprovalInput)
   const answer = await correct(chief, plan, /removal$/)
   t.regex((await readPageJson(governor, answer.location ?? '')).title, /แก้ข้อความที่คัดลอกผิด/)
@@ -224,7 +224,7 @@ test('the official responsible for a performance agreement needs a second person
 })
 
 test('an agreement’s responsible party cannot remove a scan from its approval request', async (t) => {
-  const {hr, head, drafted, proposed} = await agreementOffice(t)
+  const {hr, head, drafted, proposed} = await setUpAgreementOffice(t)
   const path = await drafted()
   for (const each of agreementIndicatorInputs) await postExpectingRedirect(t, hr.client, `${path}/indicators`, each)
   const request = await proposed(path)
@@ -290,7 +290,7 @@ test('withdrawing an agreement and recording it again with other targets recalcu
 })
 
 test('the text of an agreement that was signed in Mukda cannot be corrected', async (t) => {
-  const {hr, signed} = await agreementOffice(t)
+  const {hr, signed} = await setUpAgreementOffice(t)
   const path = await signed()
   const [{id}] = (await readAgreementPage(hr, path)).indicators
   const typed = {...agreementIndicatorInputs[0], target1: '60', version: '1', correctionReason}

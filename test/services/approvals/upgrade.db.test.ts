@@ -1,14 +1,20 @@
 import test from 'ava'
-import {type DocumentBlock, decisionPath, labelledBlocks, linesToBlocks, listDecisionSteps} from '#services/approvals'
+import {
+  buildLabelledDocumentBlocks,
+  type DocumentBlock,
+  decisionPath,
+  linesToBlocks,
+  listDecisionSteps,
+} from '#services/approvals'
 import {currentStep, hasEquivalentText, listStepOutcomes} from '#services/approvals/decision.ts'
 import {listAuthorisedSigners} from '#services/approvals/signing-authority.ts'
 import {serve} from '../../support/app.ts'
 import {quick} from '../../support/marks.ts'
 import {signedInClient} from '../../support/people.ts'
 import {prefilledValues} from '../../support/personnel/official-form.ts'
-import {earlyFormats, openReleasedDatabase, upgradeTestDatabase} from '../../support/released.ts'
+import {formatsBeforeMigration0145, openReleasedDatabase, upgradeTestDatabase} from '../../support/released.ts'
 
-for (const format of earlyFormats)
+for (const format of formatsBeforeMigration0145)
   test(`format ${format}: after an upgrade, every pending approval request can be signed by its remaining approvers`, async (t) => {
     const db = await openReleasedDatabase(t, format)
     const waiting = await db.selectFrom('decision').select(['id', 'matter']).where('state', '=', 'open').execute()
@@ -52,7 +58,7 @@ quick(test)(
   (t) => {
     const paper = (blocks: DocumentBlock[]) => ({title: '', amount: null, document: {opening: '', blocks, closing: ''}})
     const proposed = paper(linesToBlocks('เดิม 1.ขาด 5\n2. เกิน'))
-    t.true(hasEquivalentText(proposed, paper(labelledBlocks('เดิม', '1.ขาด 5\n2. เกิน'))))
-    t.false(hasEquivalentText(proposed, paper(labelledBlocks('เดิม', '1.ขาด 5\n3. เกิน'))))
+    t.true(hasEquivalentText(proposed, paper(buildLabelledDocumentBlocks('เดิม', '1.ขาด 5\n2. เกิน'))))
+    t.false(hasEquivalentText(proposed, paper(buildLabelledDocumentBlocks('เดิม', '1.ขาด 5\n3. เกิน'))))
   },
 )

@@ -7,10 +7,10 @@ import {findSigningSnapshot} from '#services/approvals/signed-snapshot.ts'
 import {parseSheet} from '#services/documents'
 import {buildWordFile} from '#services/documents/word/word.ts'
 import {setUpFindingResponses} from '../../support/answers.ts'
-import {acknowledgeDecisionInput, postAccepted} from '../../support/audit/audit-plans.ts'
+import {acknowledgeDecisionInput, postAndAssertAccepted} from '../../support/audit/audit-plans.ts'
 import {readWordXml} from '../../support/formats/word.ts'
 import {htmlProblems} from '../../support/html.ts'
-import {person} from '../../support/people.ts'
+import {createTestPerson} from '../../support/people.ts'
 import {setUpPersonnelOrderOffice} from '../../support/personnel/hr-desk.ts'
 import {salaryDeductionInput, setUpDisciplinaryDecisionOffice} from '../../support/services/disciplinary-decisions.ts'
 import {readApprovalPage, setUpApprovalOffice, signRequestOnScreen} from '../../support/services/paper-office.ts'
@@ -126,7 +126,7 @@ for (const way of ['screen', 'paper'])
     t.is(answer.status, 303)
     t.regex(await printedText(hr, `${request}/print`), breach)
     const decision = await deps.db.selectFrom('decision').selectAll().executeTakeFirstOrThrow()
-    const {caller} = await person(deps, {roles: ['front-office'], unitId: province})
+    const {caller} = await createTestPerson(deps, {roles: ['front-office'], unitId: province})
     const known = {...decision, readable: true, isOwn: false}
     const {warnings} = await buildRoutingSlipWarnings(deps, caller, known, findSigningSnapshot(decision)?.warnings)
     t.notRegex(warnings.join(), /มาตรา 57/)
@@ -145,8 +145,8 @@ test('an approval request to amend a finding refers to both the finding and its 
   const {deps, chief, governor} = audit
   const id = await audit.issued()
   await audit.answers(id)
-  await postAccepted(t, governor, `${await audit.sendsUp()}/signature`, acknowledgeDecisionInput)
-  await postAccepted(t, chief, `${await audit.amends(id, {dueOn: '30/4/2570'})}/proposal`, {
+  await postAndAssertAccepted(t, governor, `${await audit.sendsUp()}/signature`, acknowledgeDecisionInput)
+  await postAndAssertAccepted(t, chief, `${await audit.amends(id, {dueOn: '30/4/2570'})}/proposal`, {
     route: 'governor',
     note: '',
   })

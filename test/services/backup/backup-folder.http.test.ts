@@ -11,12 +11,12 @@ import {serve, testDeps} from '../../support/app.ts'
 import {onBoth, onceOf} from '../../support/database.ts'
 import {isWindows, tempFolder} from '../../support/folder.ts'
 import {findInstalledProgram} from '../../support/installed.ts'
-import {person} from '../../support/people.ts'
+import {createTestPerson} from '../../support/people.ts'
 
 async function office(t: ExecutionContext, folder = tempFolder(t)) {
   const deps = await testDeps(t)
   Object.assign(deps.config, {backupDir: folder, isBackupDirSet: true})
-  const admin = (await serve(t, deps)).as((await person(deps, {roles: ['administrator']})).cookie)
+  const admin = (await serve(t, deps)).as((await createTestPerson(deps, {roles: ['administrator']})).cookie)
   return {deps, folder, admin}
 }
 

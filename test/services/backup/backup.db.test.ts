@@ -13,7 +13,7 @@ import {storeFile} from '#services/files'
 import {testDeps} from '../../support/app.ts'
 import {consoleCaller} from '../../support/console.ts'
 import {emptyDatabaseUrl, onBoth, onceOf} from '../../support/database.ts'
-import {seeded} from '../../support/example.ts'
+import {createSeededTestDeps} from '../../support/example.ts'
 import {tempFolder} from '../../support/folder.ts'
 import {findInstalledProgram} from '../../support/installed.ts'
 import {isMysqlTestRun, startTestDatabaseServer} from '../../support/servers/mariadb.ts'
@@ -57,7 +57,7 @@ const contentOf = async (db: Open): Promise<Record<string, string[]>> => {
 
 onBoth(test)('a backup restored into another database engine and back preserves every row', async (t) => {
   t.timeout(120_000)
-  const deps = await seeded(t, seedProvince)
+  const deps = await createSeededTestDeps(t, seedProvince)
   const {db, keys, clock} = deps
   await transact(deps, await consoleCaller(deps), (tx) =>
     storeFile(tx, {
@@ -134,7 +134,7 @@ test('a backup made during concurrent writes is a consistent snapshot', async (t
 })
 
 test('backup and restore report each step, with progress that rises from start to finish', async (t) => {
-  const deps = await seeded(t, seedProvince)
+  const deps = await createSeededTestDeps(t, seedProvince)
   const reports: BackupProgress[] = []
   const onProgress = (progress: BackupProgress) => void reports.push(progress)
   function checkSteps(expected: string[]) {

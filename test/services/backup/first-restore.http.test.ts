@@ -9,9 +9,9 @@ import {makeBackup} from '#services/backup/backup.ts'
 import {writeEncryptedBackup} from '#services/backup/sealed-file.ts'
 import {serve, testDeps} from '../../support/app.ts'
 import {onServer} from '../../support/database.ts'
-import {seeded} from '../../support/example.ts'
+import {createSeededTestDeps} from '../../support/example.ts'
 import {tempFolder} from '../../support/folder.ts'
-import {person} from '../../support/people.ts'
+import {createTestPerson} from '../../support/people.ts'
 import {insertTestOfficial} from '../../support/personnel/officials.ts'
 import {seedTestUnits} from '../../support/personnel/units.ts'
 
@@ -22,8 +22,8 @@ const officialsIn = async ({db}: Deps): Promise<number> =>
 
 /** Sets up an empty installation and a backup of a seeded office. The installation has that office's keys. */
 async function newBeside(t: ExecutionContext) {
-  const office = await seeded(t, seedProvince)
-  const {cookie} = await person(office, {roles: ['administrator'], name: 'สมศรี ใจดี'})
+  const office = await createSeededTestDeps(t, seedProvince)
+  const {cookie} = await createTestPerson(office, {roles: ['administrator'], name: 'สมศรี ใจดี'})
   const folder = tempFolder(t)
   const {file} = await makeBackup(office, join(folder, 'office.backup'))
   const officials = await officialsIn(office)

@@ -11,10 +11,10 @@ import {committeeWithMembers, postAcceptedForm, seatTestMember} from '../../supp
 import {subcommitteeOffice} from '../../support/committee/subcommittee.ts'
 import {setUpReferralOffice} from '../../support/damrongtham/links.ts'
 import {onceOf} from '../../support/database.ts'
-import {exampleProvince, seeded} from '../../support/example.ts'
-import {inLibreOffice, renderWordPages} from '../../support/formats/word.ts'
+import {createSeededTestDeps, exampleProvince} from '../../support/example.ts'
+import {renderWordPages, testIfLibreOfficeInstalled} from '../../support/formats/word.ts'
 import {quick} from '../../support/marks.ts'
-import {person, signedInClient} from '../../support/people.ts'
+import {createTestPerson, signedInClient} from '../../support/people.ts'
 import {setConfirmedEmail, startTestMailServer} from '../../support/services/smtp.ts'
 
 const newsOf = (part: BriefingContribution['part'], texts: string[]): BriefingContribution => ({
@@ -55,34 +55,37 @@ quick(onceOf(test))('a briefing section whose items all fit has no line about fu
   )
 })
 
-inLibreOffice(test)('the briefing’s Word file fits on one page, however many items there are', async (t) => {
-  const deps = await testDeps(t)
-  const {cookie} = await person(deps, {roles: ['governor']})
-  const {url} = await serve(t, deps)
-  const {modules} = deps
-  const files: Uint8Array[] = []
-  for (const text of [
-    'สั้น',
-    'การเบิกจ่ายเงินงบประมาณของสำนักงานจังหวัดประจำปีงบ',
-    'รายงานผลการตรวจสอบ '.repeat(40),
-    'W'.repeat(900),
-  ]) {
-    const monday = async () => briefingSections.map((part) => newsOf(part, Array(500).fill(text)))
-    deps.modules = [...modules, {name: 'much', briefing: monday}]
-    files.push(await (await fetch(`${url}/monday/print?as=word&digits=thai`, {headers: {cookie}})).bytes())
-  }
-  deps.modules = [...modules, {name: 'full', briefing: async () => full}]
-  files.push(await (await fetch(`${url}/monday/print?as=word`, {headers: {cookie}})).bytes())
-  t.deepEqual(
-    renderWordPages(files).map(({length}) => length),
-    [1, 1, 1, 1, 1],
-  )
-})
+testIfLibreOfficeInstalled(test)(
+  'the briefing’s Word file fits on one page, however many items there are',
+  async (t) => {
+    const deps = await testDeps(t)
+    const {cookie} = await createTestPerson(deps, {roles: ['governor']})
+    const {url} = await serve(t, deps)
+    const {modules} = deps
+    const files: Uint8Array[] = []
+    for (const text of [
+      'สั้น',
+      'การเบิกจ่ายเงินงบประมาณของสำนักงานจังหวัดประจำปีงบ',
+      'รายงานผลการตรวจสอบ '.repeat(40),
+      'W'.repeat(900),
+    ]) {
+      const monday = async () => briefingSections.map((part) => newsOf(part, Array(500).fill(text)))
+      deps.modules = [...modules, {name: 'much', briefing: monday}]
+      files.push(await (await fetch(`${url}/monday/print?as=word&digits=thai`, {headers: {cookie}})).bytes())
+    }
+    deps.modules = [...modules, {name: 'full', briefing: async () => full}]
+    files.push(await (await fetch(`${url}/monday/print?as=word`, {headers: {cookie}})).bytes())
+    t.deepEqual(
+      renderWordPages(files).map(({length}) => length),
+      [1, 1, 1, 1, 1],
+    )
+  },
+)
 
 type Part = {count: number; items: {label: string; href: string}[]}
 
 test('the briefings of the governor and the deputy list only records that they may open, and omit the title of a secret order', async (t) => {
-  const deps = await seeded(t, exampleProvince)
+  const deps = await createSeededTestDeps(t, exampleProvince)
   const nobody = await serve(t, deps)
   const counts: number[][] = []
   for (const name of ['governor', 'deputy-governor']) {
@@ -106,7 +109,7 @@ test('the briefings of the governor and the deputy list only records that they m
 
 test('the briefing lists the meetings to which the governor is invited this week, and hides the name of an inquiry committee', async (t) => {
   const {deps, secretary, nobody, unitId} = await committeeWithMembers(t, {members: 0})
-  const {accountId, cookie} = await person(deps, {roles: ['governor'], unitId})
+  const {accountId, cookie} = await createTestPerson(deps, {roles: ['governor'], unitId})
   async function committee(kind: string, name: string, sits = true) {
     const committeeId = await insertTestCommittee(deps, unitId, {kind, name})
     const chair = {committeeId, name: 'นายประธาน ที่ประชุม', capacity: 'chair', unitId}
@@ -159,8 +162,8 @@ test('on Monday morning each subscriber gets one email with the briefing’s cou
   const {deps, sorted, on, officer} = await setUpReferralOffice(t)
   const smtp = await startTestMailServer(t, deps)
   const {unitId} = await (await (await sorted()).sent()).row()
-  const asks = await person(deps, {roles: ['governor'], unitId})
-  const other = await person(deps, {roles: ['deputy-governor'], unitId})
+  const asks = await createTestPerson(deps, {roles: ['governor'], unitId})
+  const other = await createTestPerson(deps, {roles: ['deputy-governor'], unitId})
   for (const [at, {accountId, cookie}] of [asks, other].entries()) {
     await setConfirmedEmail(deps, accountId, `g${at}@example.go.th`)
     t.is((await officer.as(cookie).post('/monday/mail', {monday: 'on'})).status, 303)

@@ -8,10 +8,10 @@ import {
   insertProvinceOrAgency,
 } from '../../modules/compliance/support.ts'
 import {type Client, serve, testDeps} from '../../support/app.ts'
-import {centreOffice} from '../../support/damrongtham/centre.ts'
-import {exampleProvince, seeded} from '../../support/example.ts'
+import {setUpDamrongthamCentre} from '../../support/damrongtham/centre.ts'
+import {createSeededTestDeps, exampleProvince} from '../../support/example.ts'
 import {htmlProblems} from '../../support/html.ts'
-import {person, signedInClient} from '../../support/people.ts'
+import {createTestPerson, signedInClient} from '../../support/people.ts'
 
 async function cardsOf(client: Client, path = '/overview'): Promise<Record<string, OverviewCard>> {
   const cards: OverviewCard[] = (await client.getJson(path)).json().cards
@@ -28,7 +28,7 @@ async function lengthOf(client: Client, href: string): Promise<string> {
 const valuesOf = (card: OverviewCard | undefined) => card?.chart?.rows.map(({value}) => value)
 
 test('the governor, the deputy and the Chief of the Provincial Office each see their permitted overview cards, and other roles get 404', async (t) => {
-  const deps = await seeded(t, exampleProvince)
+  const deps = await createSeededTestDeps(t, exampleProvince)
   const nobody = await serve(t, deps)
   const idsOf = async (name: string) => Object.keys(await cardsOf(await signedInClient(deps, nobody, name)))
   const shared = ['breaches', 'due', 'matters']
@@ -41,7 +41,7 @@ test('the governor, the deputy and the Chief of the Provincial Office each see t
 })
 
 test('every figure on a card matches the list that it links to', async (t) => {
-  const deps = await seeded(t, exampleProvince)
+  const deps = await createSeededTestDeps(t, exampleProvince)
   const nobody = await serve(t, deps)
   const pages = [
     ['governor', '/overview'],
@@ -68,8 +68,8 @@ test('every figure on a card matches the list that it links to', async (t) => {
 })
 
 test('a petition that is hidden from the governor is excluded from the totals on the governor’s overview', async (t) => {
-  const {deps, nobody, province, matter, officer} = await centreOffice(t)
-  const governor = nobody.as((await person(deps, {roles: ['governor'], unitId: province})).cookie)
+  const {deps, nobody, province, matter, officer} = await setUpDamrongthamCentre(t)
+  const governor = nobody.as((await createTestPerson(deps, {roles: ['governor'], unitId: province})).cookie)
   await matter({title: 'ฝายแตก'})
   await matter({title: 'ปลัดอำเภอเรียกสินบน', centreOnly: 1})
   const {matters} = await cardsOf(governor)
@@ -80,7 +80,7 @@ test('a petition that is hidden from the governor is excluded from the totals on
 test('a card without data shows “not recorded” instead of zero', async (t) => {
   const deps = await testDeps(t)
   const unitId = await insertProvinceOrAgency(deps, 'จังหวัดมุกดาหาร')
-  const governor = (await serve(t, deps)).as((await person(deps, {roles: ['governor'], unitId})).cookie)
+  const governor = (await serve(t, deps)).as((await createTestPerson(deps, {roles: ['governor'], unitId})).cookie)
   const cards = await cardsOf(governor)
   for (const id of ['agreement', 'breaches', 'matters'])
     t.like(cards[id], {figure: '–', unit: 'ไม่ได้บันทึก', chart: null}, id)
@@ -95,7 +95,7 @@ test('the breach trend includes only dates with stored results, and only breache
   await insertCompliantOfficial(begun, treasury, {retiresOn: '2050-10-01'})
   async function breachesOn(day: string, role: 'governor' | 'agency-hr-clerk' = 'governor') {
     const deps = depsWithToday(begun, day)
-    const {cookie} = await person(deps, {roles: [role], unitId: role === 'governor' ? province : health})
+    const {cookie} = await createTestPerson(deps, {roles: [role], unitId: role === 'governor' ? province : health})
     await insertCompliantOfficial(deps, health)
     await runComplianceCheck(deps, {full: true})
     return (await cardsOf((await serve(t, deps)).as(cookie), '/compliance')).breaches

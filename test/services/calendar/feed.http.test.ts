@@ -7,12 +7,12 @@ import {flushTrafficLog} from '#modules/privacy/traffic/recorder.ts'
 import {buildIcsInvitation, defaultDeadlineLabel} from '#services/calendar'
 import type {Task} from '#services/tasks'
 import {serve, testDeps} from '../../support/app.ts'
-import {idFromPath, postAccepted, readPageJson} from '../../support/audit/audit-plans.ts'
-import {engagementOffice, submitLinkedForm} from '../../support/audit/engagement-walk.ts'
+import {idFromPath, postAndAssertAccepted, readPageJson} from '../../support/audit/audit-plans.ts'
+import {setUpEngagementWithUsers, submitLinkedForm} from '../../support/audit/engagement-walk.ts'
 import {scheduleSlotInput} from '../../support/audit/schedule.ts'
 import {agendaItemInput, committeeWithMembers, postAcceptedForm} from '../../support/committee/meetings.ts'
 import {listTablesWithColumns} from '../../support/formats/tables.ts'
-import {person} from '../../support/people.ts'
+import {createTestPerson} from '../../support/people.ts'
 import {takeOverAccount} from '../../support/secrecy.ts'
 import {createCalendarLink, fetchCalendarFeed, parseCalendarEntries} from '../../support/services/calendars.ts'
 import {taskSourceForAllUsers} from '../../support/tasks.ts'
@@ -22,7 +22,7 @@ const page = '/account/calendar'
 async function somebody(t: ExecutionContext, options: Parameters<typeof testDeps>[1] = {}) {
   const deps = await testDeps(t, options)
   const nobody = await serve(t, deps)
-  const {cookie, accountId} = await person(deps)
+  const {cookie, accountId} = await createTestPerson(deps)
   return {deps, nobody, accountId, own: nobody.as(cookie)}
 }
 
@@ -48,7 +48,7 @@ test('a calendar link is shown only once, reports its last use, and stops workin
 
 test('closing an account revokes its calendar feed, and reopening the account does not restore the feed', async (t) => {
   const {deps, own, nobody, accountId} = await somebody(t)
-  const admin = nobody.as((await person(deps, {roles: ['administrator']})).cookie)
+  const admin = nobody.as((await createTestPerson(deps, {roles: ['administrator']})).cookie)
   const path = await createCalendarLink(own)
   await postAcceptedForm(t, admin, `/accounts/${accountId}/closure`, {
     reason: 'ย้าย',
@@ -62,7 +62,7 @@ test('closing an account revokes its calendar feed, and reopening the account do
 
 test('a calendar feed is revoked when the account’s password is set through a setup link', async (t) => {
   const {deps, own, nobody, accountId} = await somebody(t)
-  const admin = nobody.as((await person(deps, {roles: ['administrator']})).cookie)
+  const admin = nobody.as((await createTestPerson(deps, {roles: ['administrator']})).cookie)
   const path = await createCalendarLink(own)
   await takeOverAccount(admin, {accountId})
   t.is((await nobody.get(path)).status, 404)
@@ -159,10 +159,10 @@ test('the feed hides the name and location of an inquiry’s meeting, and shows 
 })
 
 test('an audit’s calendar entry omits the agency until the audit is announced, and the agency’s feed has the due dates of document requests', async (t) => {
-  const office = await engagementOffice(t)
+  const office = await setUpEngagementWithUsers(t)
   const {chief, auditor, contact} = office.people
   const id = idFromPath(office.engagement)
-  await postAccepted(
+  await postAndAssertAccepted(
     t,
     chief,
     '/audit/schedule/slots',

@@ -1,11 +1,11 @@
 import test from 'ava'
 import {serve} from '../../support/app.ts'
-import {exampleProvince, seeded} from '../../support/example.ts'
+import {createSeededTestDeps, exampleProvince} from '../../support/example.ts'
 import {signedInClient} from '../../support/people.ts'
 import {createCalendarLink, fetchCalendarFeed} from '../../support/services/calendars.ts'
 
 test('every calendar feed in the example province links only to records that its owner may read, and contains no personal names or secrets', async (t) => {
-  const deps = await seeded(t, exampleProvince)
+  const deps = await createSeededTestDeps(t, exampleProvince)
   const {db} = deps
   const nobody = await serve(t, deps)
   const accounts = await db.selectFrom('account').selectAll().where('closedAt', 'is', null).execute()

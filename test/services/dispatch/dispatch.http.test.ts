@@ -2,23 +2,23 @@ import test, {type ExecutionContext} from 'ava'
 import type {Deps} from '#core'
 import {referralMail} from '#modules/damrongtham/link/letter.mail.ts'
 import type {DispatchSource} from '#services/dispatch'
-import {wipeServiceData} from '#services/disposal'
+import {wipeDataAttachedToRecords} from '#services/disposal'
 import {filesOfRecord, storeFile} from '#services/files'
 import {runJobs} from '#services/jobs'
 import {changeSettings} from '#services/settings'
 import type {Client} from '../../support/app.ts'
-import {engagementLifecycleStages, engagementOffice} from '../../support/audit/engagement-walk.ts'
+import {engagementLifecycleStages, setUpEngagementWithUsers} from '../../support/audit/engagement-walk.ts'
 import {writeFixture} from '../../support/audit/findings.ts'
 import {
   agendaItemInput,
   extractErrorText,
-  meetingCalledForToday,
   postAcceptedForm,
+  setUpMeetingForToday,
 } from '../../support/committee/meetings.ts'
 import {samplePetitioner} from '../../support/damrongtham/centre.ts'
 import {referralLetterInput, setUpReferralOffice} from '../../support/damrongtham/links.ts'
 import {readWordPart, readWordXml} from '../../support/formats/word.ts'
-import {person} from '../../support/people.ts'
+import {createTestPerson} from '../../support/people.ts'
 import {postWithCurrentVersion} from '../../support/performance/appraisals.ts'
 import {listUnlabelledEventFields} from '../../support/readable.ts'
 import {sampleFileBytes} from '../../support/services/files.ts'
@@ -82,7 +82,7 @@ async function followed(deps: Deps) {
 }
 
 test('audit letters are emailed to the agency, and the distribution list records only emails that the mail server accepted', async (t) => {
-  const office = await engagementOffice(t)
+  const office = await setUpEngagementWithUsers(t)
   const {deps, engagement, people} = office
   for (const stage of engagementLifecycleStages) await stage.come(t, office)
   const auditor = people.auditor.client
@@ -155,8 +155,8 @@ const items = [
   agendaItemInput({title: 'ลงโทษทางวินัย', secrecy: 'secret'}),
 ]
 
-async function committee(t: ExecutionContext, input: Parameters<typeof meetingCalledForToday>[1]) {
-  const office = await meetingCalledForToday(t, input)
+async function committee(t: ExecutionContext, input: Parameters<typeof setUpMeetingForToday>[1]) {
+  const office = await setUpMeetingForToday(t, input)
   const smtp = await startTestMailServer(t, office.deps)
   for (const [at, name] of [[0, 'chair'] as const, [3, 'piti'] as const])
     await setConfirmedEmail(office.deps, office.members[at]?.accountId ?? '', `${name}@example.go.th`)
@@ -260,7 +260,7 @@ test('a petition’s referral letter cannot be emailed if any person is barred f
 test('a referral letter is emailed without the informant’s details, and cannot be emailed once its petition is hidden', async (t) => {
   const {deps, officer, district, sorted} = await setUpReferralOffice(t)
   const smtp = await startTestMailServer(t, deps)
-  const contact = await person(deps, {roles: ['centre-contact'], unitId: district})
+  const contact = await createTestPerson(deps, {roles: ['centre-contact'], unitId: district})
   await setConfirmedEmail(deps, contact.accountId, 'district@example.go.th')
   const told = await sorted({mayShare: 1})
   const link = await told.proposed()
@@ -285,7 +285,7 @@ test('a referral letter is emailed without the informant’s details, and cannot
 
   const other = await (await sorted()).sent()
   await mail(t, officer, (await papersOn(officer, other.address))[0]?.href)
-  await writeFixture(deps, (_, tx) => wipeServiceData(tx, {Link: [other.id]}))
+  await writeFixture(deps, (_, tx) => wipeDataAttachedToRecords(tx, {Link: [other.id]}))
   t.deepEqual(await deps.db.selectFrom('dispatch').select('id').execute(), [], 'nor is a destroyed one remembered')
 })
 

@@ -2,13 +2,13 @@ import test, {type ExecutionContext} from 'ava'
 import type {Deps} from '#core'
 import {referralDocumentType} from '#modules/damrongtham/link/link.ts'
 import {dispatchPath} from '#services/dispatch'
-import {attachSignedOriginal, originalPath, wordingPath} from '#services/documents'
+import {attachSignedOriginal, editDocumentWordingPath, signedOriginalPath} from '#services/documents'
 import {maxMailBytes} from '#services/mail'
 import type {Client} from '../../support/app.ts'
 import {idFromPath, readPageJson} from '../../support/audit/audit-plans.ts'
-import {engagementOffice, planEngagement, today} from '../../support/audit/engagement-walk.ts'
+import {planEngagement, setUpEngagementWithUsers, today} from '../../support/audit/engagement-walk.ts'
 import {writeFixture} from '../../support/audit/findings.ts'
-import {agendaItemInput, meetingCalledForToday} from '../../support/committee/meetings.ts'
+import {agendaItemInput, setUpMeetingForToday} from '../../support/committee/meetings.ts'
 import {setUpReferralOffice} from '../../support/damrongtham/links.ts'
 import {sampleFileBytes} from '../../support/services/files.ts'
 import {type ReceivedMail, setConfirmedEmail, startTestMailServer} from '../../support/services/smtp.ts'
@@ -31,18 +31,18 @@ async function mailForm(t: ExecutionContext, deps: Deps, client: Client, path: s
 }
 
 async function urgentNotice(t: ExecutionContext) {
-  const office = await engagementOffice(t)
+  const office = await setUpEngagementWithUsers(t)
   await planEngagement(t, office)
   const {deps, chief, engagement} = office
   const {client} = chief
   const id = idFromPath(engagement)
-  const editor = wordingPath('audit-notice', id)
+  const editor = editDocumentWordingPath('audit-notice', id)
   const [, wording = ''] = /<textarea[^>]*name="wording"[^>]*>([^<]*)/.exec((await client.get(editor)).text) ?? []
   t.is((await client.post(editor, {wording, urgency: 'most-urgent', version: '0'})).status, 303)
   const {action, form} = await readPageJson(chief, `${engagement}/notice`)
   t.is((await client.post(action, {onDay: today, letter: 'มห 0017.6/1', version: String(form.version)})).status, 303)
   const mail = await mailForm(t, deps, client, dispatchPath({subject: 'Engagement', id}, 'notice'))
-  return {deps, client, form: mail, original: originalPath('audit-notice', id, 1)}
+  return {deps, client, form: mail, original: signedOriginalPath('audit-notice', id, 1)}
 }
 
 const recordScan = (deps: Deps, kind: string, subject: string, subjectId: string) =>
@@ -90,7 +90,7 @@ for (const [fault, change, reason] of [
 
 test('the scan of an invitation goes only to recipients who get the whole agenda', async (t) => {
   const items = [agendaItemInput({title: 'เรื่องของนายปิติ', parties: 'ปิติ ยินดี'})]
-  const {deps, secretary, meeting, members} = await meetingCalledForToday(t, {items, there: 0})
+  const {deps, secretary, meeting, members} = await setUpMeetingForToday(t, {items, there: 0})
   const id = idFromPath(meeting)
   const form = await mailForm(t, deps, secretary, dispatchPath({subject: 'Meeting', id}, 'invitation'))
   const chair = members[0]?.accountId ?? ''

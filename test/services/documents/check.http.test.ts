@@ -1,11 +1,11 @@
 import test from 'ava'
 import {qrPicture} from '#lib'
-import {wipeServiceData} from '#services/disposal'
+import {wipeDataAttachedToRecords} from '#services/disposal'
 import {changeSettings} from '#services/settings'
 import {redactPathForLog} from '../../../src/web/http/request.ts'
 import {writeFixture} from '../../support/audit/findings.ts'
 import {downloadBytes} from '../../support/formats/pdf.ts'
-import {inLibreOffice, readWordPart, readWordXml, renderWordPages} from '../../support/formats/word.ts'
+import {readWordPart, readWordXml, renderWordPages, testIfLibreOfficeInstalled} from '../../support/formats/word.ts'
 import {unescapeTemplateHtml} from '../../support/html.ts'
 import {letterHead, setUpDocumentArchive} from '../../support/services/issued.ts'
 
@@ -61,7 +61,7 @@ test('an invented verification code, a destroyed document and an altered documen
   }
   await refused(check.slice(0, -1) + (check.endsWith('A') ? 'B' : 'A'))
   for (const code of [row.id, '_'.repeat(40), 'ก'.repeat(40)]) await refused(`/verify/${encodeURI(code)}`)
-  const destroy = () => writeFixture(deps, (_, tx) => wipeServiceData(tx, {Link: [row.subjectId]}))
+  const destroy = () => writeFixture(deps, (_, tx) => wipeDataAttachedToRecords(tx, {Link: [row.subjectId]}))
   for (const change of [{sheet: row.sheet.replace('ให้', 'ห้าม')}, {issuedOn: '2027-01-11'}, {edition: 2}]) {
     await destroy()
     await refused(check)
@@ -121,7 +121,7 @@ test('a Word file uses the office’s font, with a different Sarabun font as its
   }
 })
 
-inLibreOffice(test)('the QR code does not change the page breaks of a Word file', async (t) => {
+testIfLibreOfficeInstalled(test)('the QR code does not change the page breaks of a Word file', async (t) => {
   const {client, issue} = await setUpDocumentArchive(t)
   const files = []
   for (const afterwards of [0, 1])

@@ -5,13 +5,13 @@ import {listDocumentEditions, loadDocumentEdition} from '#services/documents/iss
 import {archiveIssuedDocument} from '#services/documents/issued.ts'
 import {testDeps} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
-import {person} from '../../support/people.ts'
+import {createTestPerson} from '../../support/people.ts'
 
 onceOf(test)(
   'an archived document gets a new version when its text changes, but not when only line breaks between HTML elements differ',
   async (t) => {
     const deps = await testDeps(t, {modules: []})
-    const {caller, accountId} = await person(deps)
+    const {caller, accountId} = await createTestPerson(deps)
     const id = newId()
     const model = {title: 'หนังสือ', crumbs: [], back: '/'}
     const template = {name: 'letter', view: 'letter', draw: async () => ({model, named: []}), unkept: async () => []}

@@ -5,7 +5,7 @@ import {dispatchPath} from '#services/dispatch'
 import {emblemPath} from '#services/documents/paths.ts'
 import {changeSettings} from '#services/settings'
 import {idFromPath, readPageJson} from '../../support/audit/audit-plans.ts'
-import {engagementOffice, planEngagement, today} from '../../support/audit/engagement-walk.ts'
+import {planEngagement, setUpEngagementWithUsers, today} from '../../support/audit/engagement-walk.ts'
 import {writeFixture} from '../../support/audit/findings.ts'
 import {isWindows, tempFolder} from '../../support/folder.ts'
 import {downloadBytes} from '../../support/formats/pdf.ts'
@@ -18,7 +18,7 @@ const withShell = isWindows ? test.skip : test
 const picture = (bytes: Buffer) => ({field: 'picture', name: 'ครุฑ.png', bytes})
 
 async function draftNotice(t: ExecutionContext) {
-  const office = await engagementOffice(t)
+  const office = await setUpEngagementWithUsers(t)
   await planEngagement(t, office)
   const {deps, chief, engagement, people} = office
   const {client} = chief

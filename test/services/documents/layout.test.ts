@@ -3,7 +3,7 @@ import {parseSheet, serialiseSheet} from '#services/documents'
 import {measurePicture} from '#services/documents/emblem/picture.ts'
 import {withDraftMark, withoutDraftMark} from '#services/documents/layout/draft-mark.ts'
 import {hasSameContent} from '#services/documents/layout/same-content.ts'
-import {withSignerNotes} from '#services/documents/layout/signer-notes.ts'
+import {withWarningsForSigner} from '#services/documents/layout/signer-notes.ts'
 import {emptyLayout, renderSheet} from '#services/documents/layout/stationery.ts'
 import {buildWordFile} from '#services/documents/word/word.ts'
 import {createRenderer} from '../../../src/web/rendering/render.ts'
@@ -81,11 +81,11 @@ test('notes for the signer are printed in Thai, and on their own page after a le
     {text: 'Unverified', href: null, forSigner: 'ยังไม่ได้ตรวจสอบ'},
     {text: 'Screen only', href: null},
   ]
-  const inMemo = serialiseSheet(withSignerNotes(laidOut(memo), notes))
+  const inMemo = serialiseSheet(withWarningsForSigner(laidOut(memo), notes))
   t.regex(inMemo, /ยังไม่ได้ตรวจสอบ/)
   t.notRegex(inMemo, /page-break|Unverified|Screen only/)
-  t.regex(serialiseSheet(withSignerNotes(laidOut(letter), notes)), /sign-foot.*page-break.*ยังไม่ได้ตรวจสอบ/s)
-  const archived = withSignerNotes(sheet('<p>รายงาน</p>'), notes, true)
+  t.regex(serialiseSheet(withWarningsForSigner(laidOut(letter), notes)), /sign-foot.*page-break.*ยังไม่ได้ตรวจสอบ/s)
+  const archived = withWarningsForSigner(sheet('<p>รายงาน</p>'), notes, true)
   t.regex(await readWordXml(await buildWordFile(archived, 'รายงาน')), /<w:sectPr.*ยังไม่ได้ตรวจสอบ/s)
 })
 
@@ -135,5 +135,8 @@ test('a letter cites dates without the era and has office, unit and telephone on
 
 test('the notes for the signer of a memorandum come before its annex', (t) => {
   const annexed = sheet('<div class="sign-line"></div><div class="sheet-wide"><p>ตาราง</p></div>')
-  t.regex(serialiseSheet(withSignerNotes(annexed, [{text: '', href: null, forSigner: 'คำเตือน'}])), /คำเตือน.*sheet-wide/)
+  t.regex(
+    serialiseSheet(withWarningsForSigner(annexed, [{text: '', href: null, forSigner: 'คำเตือน'}])),
+    /คำเตือน.*sheet-wide/,
+  )
 })

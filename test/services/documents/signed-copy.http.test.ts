@@ -1,9 +1,9 @@
 import test, {type ExecutionContext} from 'ava'
 import {transact} from '#core'
-import {wipeServiceData} from '#services/disposal'
+import {wipeDataAttachedToRecords} from '#services/disposal'
 import {listDuplicateRegistryNumberQuestions} from '#services/documents'
 import {idFromPath} from '../../support/audit/audit-plans.ts'
-import {engagementOffice} from '../../support/audit/engagement-walk.ts'
+import {setUpEngagementWithUsers} from '../../support/audit/engagement-walk.ts'
 import {findWordingEditorLink} from '../../support/audit/rewording.ts'
 import {onBoth} from '../../support/database.ts'
 import {unescapeTemplateHtml} from '../../support/html.ts'
@@ -11,7 +11,7 @@ import {recordSignedCopy} from '../../support/services/signed-copies.ts'
 import {submitEditedWording} from '../../support/services/wording.ts'
 
 async function signedReport(t: ExecutionContext) {
-  const office = await engagementOffice(t)
+  const office = await setUpEngagementWithUsers(t)
   const print = `${office.engagement}/follow-up/print`
   const {client} = office.chief
   const form = await recordSignedCopy(t, client, office.auditor.client, print)
@@ -55,12 +55,12 @@ test('destroying a record deletes the scans of its signed copies', async (t) => 
   const {deps, chief, engagement} = await signedReport(t)
   const scans = () => deps.db.selectFrom('file').select('id').where('subject', '=', 'IssuedPaper').execute()
   t.is((await scans()).length, 1)
-  await transact(deps, chief.caller, (tx) => wipeServiceData(tx, {Engagement: [idFromPath(engagement)]}))
+  await transact(deps, chief.caller, (tx) => wipeDataAttachedToRecords(tx, {Engagement: [idFromPath(engagement)]}))
   t.deepEqual(await scans(), [])
 })
 
 test('recording that a follow-up report was signed clears the text added for that report only, and keeps the unit’s default wording', async (t) => {
-  const {chief, auditor, engagement} = await engagementOffice(t)
+  const {chief, auditor, engagement} = await setUpEngagementWithUsers(t)
   for (const print of [`${engagement}/follow-up/print`, '/audit/findings/report?from=1/10/2569&to=15/1/2570']) {
     const editor = await findWordingEditorLink(chief, print)
     await submitEditedWording(chief.client, editor, (text) => `${text}\nถ้อยคำประจำ`, {asDefault: 'on'})
@@ -82,7 +82,7 @@ test('recording an older signed copy keeps the remark that was drafted for the n
 })
 
 test('a signed copy is listed with the period of the report that was printed', async (t) => {
-  const {client} = (await engagementOffice(t)).chief
+  const {client} = (await setUpEngagementWithUsers(t)).chief
   const print = await client.get('/audit/findings/report?from=1/10/2569&to=31/12/2569')
   const [link = ''] = /\/documents\/[\w/-]+\/signed-copies[^"]*/.exec(unescapeTemplateHtml(print.text)) ?? []
   const {action, form} = (await client.getJson(link)).json()
@@ -105,7 +105,7 @@ test('a signed copy shows that the signer changed the text, and only the documen
 })
 
 test('the wording editor shows the period of the printed report, and returns to that report', async (t) => {
-  const {client} = (await engagementOffice(t)).chief
+  const {client} = (await setUpEngagementWithUsers(t)).chief
   const print = '/audit/findings/report?from=2026-04-01&to=2026-06-30'
   const [editor = ''] =
     /\/documents\/[\w/-]+\/wording[^"]*/.exec(unescapeTemplateHtml((await client.get(print)).text)) ?? []

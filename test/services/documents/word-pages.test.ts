@@ -2,7 +2,7 @@ import test from 'ava'
 import {parseSheet, serialiseSheet} from '#services/documents'
 import {withThaiDigits} from '#services/documents/digits.ts'
 import {buildWordFile} from '#services/documents/word/word.ts'
-import {inLibreOffice, renderWordPages} from '../../support/formats/word.ts'
+import {renderWordPages, testIfLibreOfficeInstalled} from '../../support/formats/word.ts'
 import {
   buildLongDocuments,
   documentWithNumbers,
@@ -12,7 +12,7 @@ import {
 
 const sheet = (inside: string) => parseSheet(`<main class="sheet">${inside}</main>`)
 
-inLibreOffice(test)(
+testIfLibreOfficeInstalled(test)(
   'no page of a Word file is blank or has only a signature, and no number is split across lines',
   async (t) => {
     t.timeout(240_000)
@@ -32,18 +32,21 @@ inLibreOffice(test)(
   },
 )
 
-inLibreOffice(test)('an approval slip keeps its warnings and all its signatures on one page', async (t) => {
-  t.timeout(240_000)
-  const step =
-    '<section class="slip-step"><h3>post</h3><p>agreed</p><div class="sign-line"><p>(signer)</p></div></section>'
-  const slip = `<section class="slip"><h2 class="slip-name">slip</h2><p>warning</p>${step}${step}<div class="slip-reference"><p>code</p><p>hash</p></div></section>`
-  const lengths = [10, 15, 20, 25, 30]
-  const inside = lengths.map((lines) => '<p>text</p>'.repeat(lines) + slip).join('<div class="page-break"></div>')
-  const [pages = []] = renderWordPages([await buildWordFile(sheet(inside), 'บันทึกข้อความ')])
-  t.is(pages.filter((page) => /slip.*warning.*signer.*signer.*hash/s.test(page)).length, lengths.length)
-})
+testIfLibreOfficeInstalled(test)(
+  'an approval slip keeps its warnings and all its signatures on one page',
+  async (t) => {
+    t.timeout(240_000)
+    const step =
+      '<section class="slip-step"><h3>post</h3><p>agreed</p><div class="sign-line"><p>(signer)</p></div></section>'
+    const slip = `<section class="slip"><h2 class="slip-name">slip</h2><p>warning</p>${step}${step}<div class="slip-reference"><p>code</p><p>hash</p></div></section>`
+    const lengths = [10, 15, 20, 25, 30]
+    const inside = lengths.map((lines) => '<p>text</p>'.repeat(lines) + slip).join('<div class="page-break"></div>')
+    const [pages = []] = renderWordPages([await buildWordFile(sheet(inside), 'บันทึกข้อความ')])
+    t.is(pages.filter((page) => /slip.*warning.*signer.*signer.*hash/s.test(page)).length, lengths.length)
+  },
+)
 
-inLibreOffice(test)(
+testIfLibreOfficeInstalled(test)(
   'each letter in a Word file has its own page numbers and keeps its secrecy mark, and no total row starts a page alone',
   async (t) => {
     t.timeout(240_000)

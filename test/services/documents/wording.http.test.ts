@@ -1,9 +1,9 @@
 import test, {type ExecutionContext} from 'ava'
 import {transact} from '#core'
-import {wipeServiceData} from '#services/disposal'
-import {listDuplicateRegistryNumberQuestions, originalPath, wordingPath} from '#services/documents'
-import {idFromPath, postAccepted, readPageJson} from '../../support/audit/audit-plans.ts'
-import {engagementOffice, planEngagement, today} from '../../support/audit/engagement-walk.ts'
+import {wipeDataAttachedToRecords} from '#services/disposal'
+import {editDocumentWordingPath, listDuplicateRegistryNumberQuestions, signedOriginalPath} from '#services/documents'
+import {idFromPath, postAndAssertAccepted, readPageJson} from '../../support/audit/audit-plans.ts'
+import {planEngagement, setUpEngagementWithUsers, today} from '../../support/audit/engagement-walk.ts'
 import {onBoth} from '../../support/database.ts'
 import {buildNamedPdfUpload} from '../../support/services/stored-files.ts'
 import {printedText, readEditorWording, submitEditedWording} from '../../support/services/wording.ts'
@@ -12,7 +12,7 @@ const added = 'ขอให้จัดห้องทำงาน <b>หนึ�
 const addSentence = (text: string) => `${text}\n${added}`
 
 async function draftNotice(t: ExecutionContext) {
-  const office = await engagementOffice(t)
+  const office = await setUpEngagementWithUsers(t)
   await planEngagement(t, office)
   const {chief, engagement} = office
   async function issue(signerChanges = '') {
@@ -21,7 +21,7 @@ async function draftNotice(t: ExecutionContext) {
     t.is((await chief.client.upload(action, fields, buildNamedPdfUpload('signed.pdf', 'scan'))).status, 303)
   }
   const id = idFromPath(engagement)
-  const addresses = {editor: wordingPath('audit-notice', id), print: `${engagement}/notice/print`}
+  const addresses = {editor: editDocumentWordingPath('audit-notice', id), print: `${engagement}/notice/print`}
   return {...office, ...addresses, id, issue, client: chief.client}
 }
 
@@ -53,7 +53,10 @@ test('the office’s default wording applies to other drafts, may not contain ca
   const {client, chief, agency, editor, print} = await draftNotice(t)
   const title = 'ตรวจสอบกรณีร้องเรียน'
   const input = {title, agencyId: agency, kind: 'special', personDays: '10', specialReason: 'ผู้ว่าราชการจังหวัดสั่ง'}
-  const other = wordingPath('audit-notice', idFromPath(await postAccepted(t, chief, '/audit/engagements', input)))
+  const other = editDocumentWordingPath(
+    'audit-notice',
+    idFromPath(await postAndAssertAccepted(t, chief, '/audit/engagements', input)),
+  )
   const asDefault = {asDefault: 'on'}
   t.is((await submitEditedWording(client, other, (text) => `${text} ${title}`, asDefault)).status, 422)
   t.is((await submitEditedWording(client, other, addSentence, asDefault)).status, 303)
@@ -84,7 +87,7 @@ onBoth(test)(
     t.is(await questions('มห 0017.6/10', '2027-02-01'), 0)
     t.is(await questions('มห 0017.6/1', '2028-02-01'), 0)
 
-    const form = originalPath('audit-notice', id, 1)
+    const form = signedOriginalPath('audit-notice', id, 1)
     t.is((await client.get(form)).status, 200)
     t.is((await client.post(form, {removeScan: 'on', version: '1'})).status, 422)
     t.is((await client.post(form, {removeScan: 'on', reason: 'แนบผิดฉบับ', version: '1'})).status, 303)
@@ -103,6 +106,6 @@ test('destroying a record deletes its wording and its scan, and keeps the office
     (await deps.db.selectFrom('file').select('id').where('subject', '=', 'IssuedPaper').execute()).length,
   ]
   t.deepEqual(await stored(), [2, 1, 1])
-  await transact(deps, chief.caller, (tx) => wipeServiceData(tx, {Engagement: [id]}))
+  await transact(deps, chief.caller, (tx) => wipeDataAttachedToRecords(tx, {Engagement: [id]}))
   t.deepEqual(await stored(), [1, 0, 0])
 })

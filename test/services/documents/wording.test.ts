@@ -4,8 +4,8 @@ import type {WordingTable} from '#services/documents/tables.ts'
 import {markWithheld, redactPassages} from '#services/documents/withheld.ts'
 import {chooseWording} from '#services/documents/wording/current-wording.ts'
 import {
-  findLiteralCaseValues,
-  findLiteralWithheldValues,
+  findRestrictedValuesInText,
+  findValuesNeedingPlaceholders,
   markRestrictedAmountsInWording,
 } from '#services/documents/wording/typed-facts.ts'
 import {
@@ -61,12 +61,12 @@ test('every valid wording prints all required values, and braces within a value 
 })
 
 test('a writer who types a confidential amount into a document’s wording is warned only if they may read that amount', (t) => {
-  const found = (mayRead: boolean) => findLiteralWithheldValues('เป็นเงิน ๓๒๐๐๐ บาท', wording, () => mayRead, {})
+  const found = (mayRead: boolean) => findRestrictedValuesInText('เป็นเงิน ๓๒๐๐๐ บาท', wording, () => mayRead, {})
   t.deepEqual([found(true), found(false)], [['32,000'], []])
 })
 
 test('a case-specific surname or date is detected in a wording, and ordinary words are not', (t) => {
-  const found = (text: string) => findLiteralCaseValues(text, wording, ['นายหนึ่ง ทดสอบ'], () => true)
+  const found = (text: string) => findValuesNeedingPlaceholders(text, wording, ['นายหนึ่ง ทดสอบ'], () => true)
   t.deepEqual(found('คุณทดสอบ เมื่อ ๑ ตุลาคม ๒๕๖๙'), ['1 ตุลาคม พ.ศ. 2569', 'ทดสอบ'])
   t.deepEqual(found(`เพื่อประโยชน์ของทางราชการ ${wording.shipped}`), [])
 })

@@ -8,7 +8,7 @@ import {maxDirectExportRows, type SheetLoader} from '#services/lists'
 import {changeSetting, settings} from '#services/settings'
 import {serve, testDeps} from '../../support/app.ts'
 import {parseSheet} from '../../support/formats/sheet.ts'
-import {endRoles, person} from '../../support/people.ts'
+import {createTestPerson, endRoles} from '../../support/people.ts'
 
 const job = 'personnel.export-officials'
 const list = '/lists'
@@ -54,8 +54,8 @@ function listOf(length: Length): Module {
 
 async function office(t: ExecutionContext, length: Length) {
   const deps = await testDeps(t, {modules: [jobs, files, exports, settings, listOf(length)]})
-  const asker = await person(deps, {roles: ['administrator']})
-  const other = await person(deps, {roles: ['administrator']})
+  const asker = await createTestPerson(deps, {roles: ['administrator']})
+  const other = await createTestPerson(deps, {roles: ['administrator']})
   const client = await serve(t, deps)
   const bytesOf = async (href: string, cookie: string) => {
     const answer = await fetch(client.url + href, {headers: {cookie}})

@@ -1,21 +1,21 @@
 import test from 'ava'
 import {readViews, viewsFolder} from '#web/rendering/read-views.ts'
 import {serve} from '../../support/app.ts'
-import {auditOffice} from '../../support/audit/audit-office.ts'
+import {setUpAuditOffice} from '../../support/audit/audit-office.ts'
 import {onceOf} from '../../support/database.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {quick} from '../../support/marks.ts'
-import {person} from '../../support/people.ts'
+import {createTestPerson} from '../../support/people.ts'
 
 const evidence = '/audit/quality/standards/7.2/evidence/new'
 const textOf = (html: string) => /<p [^>]*id="f-files-limit">(.*?)<\/p>/.exec(html)?.[1]?.replace(/<[^>]*>/g, '')
 
 test('an attachment field shows the office’s size limit before a file is chosen', async (t) => {
-  const {deps, chief} = await auditOffice(t)
+  const {deps, chief} = await setUpAuditOffice(t)
   const page = (await chief.client.get(evidence)).text
   t.is(textOf(page), 'ไฟล์ละไม่เกิน 25 MB ครั้งละไม่เกิน 20 ไฟล์')
   t.deepEqual(await htmlProblems(page), [])
-  const admin = (await serve(t, deps)).as((await person(deps, {roles: ['administrator']})).cookie)
+  const admin = (await serve(t, deps)).as((await createTestPerson(deps, {roles: ['administrator']})).cookie)
   await admin.post('/settings/files.megabytes', {value: '10', reason: 'เครือข่ายช้า'})
   t.is(textOf((await chief.client.get(`${evidence}?lang=en`)).text), 'Up to 10 MB per file and 20 files at a time')
 })
@@ -31,7 +31,7 @@ quick(test)('only the shared partial contains a file input, so every file input 
 onceOf(test)(
   'without JavaScript, a form rejected for too large or too many files keeps the entered text',
   async (t) => {
-    const {deps, chief} = await auditOffice(t)
+    const {deps, chief} = await setUpAuditOffice(t)
     const sent = async (files: Blob[]) => {
       const body = new FormData()
       for (const [at, file] of files.entries()) body.append('files', file, `ภาพ${at + 1}.pdf`)

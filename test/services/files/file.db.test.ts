@@ -5,7 +5,7 @@ import type {Refusal} from '#lib'
 import {attachUploads, files, type NewFile, removeFile, storeFile, streamFileContent} from '#services/files'
 import {runJobs, scheduleJob} from '#services/jobs'
 import {testDeps} from '../../support/app.ts'
-import {person} from '../../support/people.ts'
+import {createTestPerson} from '../../support/people.ts'
 import {sampleFileBytes} from '../../support/services/files.ts'
 
 const text = (megabytes: number) => Buffer.alloc(megabytes * 1024 * 1024, 'ก')
@@ -23,7 +23,7 @@ async function whole(deps: Deps, id: string): Promise<Buffer> {
 
 test('a file of several chunks is read back unchanged, with or without encryption', async (t) => {
   const deps = await testDeps(t, {modules: [files]})
-  const {caller} = await person(deps)
+  const {caller} = await createTestPerson(deps)
   const bytes = Buffer.concat([Buffer.from('%PDF-1.7\n'), randomBytes(700_000)])
   for (const more of [{}, {sealWith: deps.keys}]) {
     const id = await store(deps, caller, {bytes, ...more})
@@ -35,7 +35,7 @@ test('a file of several chunks is read back unchanged, with or without encryptio
 
 test('a file that is sent again is not stored twice, encrypted or not', async (t) => {
   const deps = await testDeps(t, {modules: [files]})
-  const {caller} = await person(deps)
+  const {caller} = await createTestPerson(deps)
   const uploads = [{field: 'files', name: 'รายงาน.pdf', bytes: sampleFileBytes.pdf}]
   for (const more of [{subjectId: 'plain'}, {subjectId: 'sealed', sealWith: deps.keys}]) {
     const attach = () =>
@@ -46,7 +46,7 @@ test('a file that is sent again is not stored twice, encrypted or not', async (t
 
 test('neither the content nor the name of an encrypted file is stored in plain text', async (t) => {
   const deps = await testDeps(t, {modules: [files]})
-  const {caller} = await person(deps)
+  const {caller} = await createTestPerson(deps)
   const id = await store(deps, caller, {name: 'ลับมาก.txt', bytes: Buffer.from('ความลับ'), sealWith: deps.keys})
   const row = await deps.db.selectFrom('file').selectAll().where('id', '=', id).executeTakeFirstOrThrow()
   const chunk = await deps.db.selectFrom('fileChunk').select('bytes').where('fileId', '=', id).executeTakeFirstOrThrow()
@@ -58,7 +58,7 @@ test('neither the content nor the name of an encrypted file is stored in plain t
 
 test('reading a file fails if a chunk was altered or deleted in the database', async (t) => {
   const deps = await testDeps(t, {modules: [files]})
-  const {caller} = await person(deps)
+  const {caller} = await createTestPerson(deps)
   const bytes = Buffer.concat([Buffer.from('%PDF-1.7\n'), Buffer.alloc(300_000)])
   const changed = await store(deps, caller, {bytes})
   const cut = await store(deps, caller, {bytes})
@@ -75,7 +75,7 @@ test('reading a file fails if a chunk was altered or deleted in the database', a
 
 test('a file above the size limit is rejected, and the office can change the limit', async (t) => {
   const deps = await testDeps(t, {modules: [files]})
-  const {caller} = await person(deps)
+  const {caller} = await createTestPerson(deps)
   const problem = async (megabytes: number) =>
     ((await t.throwsAsync(store(deps, caller, {name: 'a.txt', bytes: text(megabytes)}))) as Refusal).problems[0]
   t.like(await problem(26), {field: 'file', message: {key: 'file.tooLarge', values: {megabytes: 25, size: 26}}})
@@ -95,7 +95,7 @@ test('a file above the size limit is rejected, and the office can change the lim
 
 test('an executable named as a PDF is rejected and not stored', async (t) => {
   const deps = await testDeps(t, {modules: [files]})
-  const {caller} = await person(deps)
+  const {caller} = await createTestPerson(deps)
   const refusal = (await t.throwsAsync(store(deps, caller, {bytes: sampleFileBytes.exe, field: 'evidence'}))) as Refusal
   t.like(refusal.problems[0], {field: 'evidence', message: {key: 'file.otherKind', values: {found: 'exe'}}})
   t.is((await deps.db.selectFrom('file').select('id').execute()).length, 0)
@@ -103,7 +103,7 @@ test('an executable named as a PDF is rejected and not stored', async (t) => {
 
 test('attaching and removing a file appear in the record’s history', async (t) => {
   const deps = await testDeps(t, {modules: [files]})
-  const {caller} = await person(deps)
+  const {caller} = await createTestPerson(deps)
   const id = await store(deps, caller)
   await transact(deps, caller, (tx) => removeFile(tx, id, 'แนบผิดเรื่อง'))
   const history = await loadRecordEvents(deps.db, 'Paper', 'p1')
@@ -117,7 +117,7 @@ test('attaching and removing a file appear in the record’s history', async (t)
 
 test('the nightly job deletes only expired files, and records each deletion in the audit trail', async (t) => {
   const deps = await testDeps(t, {modules: [files]})
-  const {caller} = await person(deps)
+  const {caller} = await createTestPerson(deps)
   const ago = (hours: number) => new Date(Date.now() - hours * 3_600_000).toISOString()
   const expired = await store(deps, caller, {expiresAt: ago(1), subjectId: 'old'})
   const kept = await store(deps, caller, {expiresAt: ago(-1)})
@@ -137,7 +137,7 @@ test('the nightly job deletes only expired files, and records each deletion in t
 
 test('a caller that supplies the media type bypasses the size limit and the file type check', async (t) => {
   const deps = await testDeps(t, {modules: [files]})
-  const {caller} = await person(deps)
+  const {caller} = await createTestPerson(deps)
   const bytes = text(26)
   await t.throwsAsync(store(deps, caller, {name: 'ใหญ่.txt', bytes}))
   const id = await store(deps, caller, {name: '../ใหญ่.dat', bytes, mediaType: 'text/plain'})

@@ -2,7 +2,7 @@ import test, {type ExecutionContext} from 'ava'
 import {type Deps, loadRecordEvents, type Module, transact} from '#core'
 import {files, type NewFile, storeFile} from '#services/files'
 import {serve, testDeps} from '../../support/app.ts'
-import {person, type TestPerson} from '../../support/people.ts'
+import {createTestPerson, type TestPerson} from '../../support/people.ts'
 import {sampleFileBytes} from '../../support/services/files.ts'
 
 /** A test module that uses accounts as stand-in records. Each record may be read only by the account with its id. */
@@ -24,7 +24,7 @@ const papers = (confidential: boolean): Module => ({
 
 const open = async (t: ExecutionContext, confidential = false) => {
   const deps = await testDeps(t, {modules: [files, papers(confidential)]})
-  return {deps, client: await serve(t, deps), owner: await person(deps), other: await person(deps)}
+  return {deps, client: await serve(t, deps), owner: await createTestPerson(deps), other: await createTestPerson(deps)}
 }
 
 const store = (deps: Deps, {caller, accountId}: TestPerson, more: Partial<NewFile> = {}) =>

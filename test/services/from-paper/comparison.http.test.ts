@@ -2,8 +2,8 @@ import test, {type ExecutionContext} from 'ava'
 import {runComplianceCheck} from '#modules/compliance'
 import {runJobs} from '#services/jobs'
 import {changeOfficial} from '../../modules/compliance/support.ts'
-import {readActionsSignedOnPaper, scan, submitWithScan} from '../../support/audit/audit-paper.ts'
-import {planItemInput, postAccepted, readPageJson} from '../../support/audit/audit-plans.ts'
+import {readActionsSignedOnPaper, sampleScanUpload, submitWithScan} from '../../support/audit/audit-paper.ts'
+import {planItemInput, postAndAssertAccepted, readPageJson} from '../../support/audit/audit-plans.ts'
 import {htmlProblems} from '../../support/html.ts'
 import {confirmAsSecondPerson, isAwaitingVerification} from '../../support/personnel/comparison.ts'
 import {readOpenAlertTexts} from '../../support/services/alerts.ts'
@@ -32,7 +32,7 @@ async function withException(t: ExecutionContext) {
     doneOn: today,
     signer: governor.name,
   }
-  const record = (by = hr) => by.client.upload(`${result}/exception/from-paper`, fields, scan)
+  const record = (by = hr) => by.client.upload(`${result}/exception/from-paper`, fields, sampleScanUpload)
   const sent = await record()
   const isExcepted = async () => (await readPageJson(hr, result)).exceptedUntil !== null
   return {...office, result, record, sent, path: sent.location ?? '', isExcepted}
@@ -107,9 +107,14 @@ test('the entry of a paper-signed document cannot be confirmed while the role of
 async function withPlan(t: ExecutionContext) {
   const office = await setUpFourAccountOffice(t)
   const {auditor, treasury, governor} = office
-  const plan = await postAccepted(t, auditor, '/audit/plans', {year: '2570'})
+  const plan = await postAndAssertAccepted(t, auditor, '/audit/plans', {year: '2570'})
   const addItem = () =>
-    postAccepted(t, auditor, `${plan}/items`, planItemInput({agency: treasury, auditors: [auditor.officialId]}))
+    postAndAssertAccepted(
+      t,
+      auditor,
+      `${plan}/items`,
+      planItemInput({agency: treasury, auditors: [auditor.officialId]}),
+    )
   await addItem()
   const approve = (fields = {}) =>
     submitWithScan(auditor.client, `${plan}/from-paper`, {doneOn: today, signer: governor.name, ...fields})
@@ -125,7 +130,7 @@ test('the chief auditor can record a plan’s first approval alone, but a re-app
   t.regex(String(await readOpenAlertTexts(hr.client)), /ถอนการอนุมัติแผน/)
   await confirmAsSecondPerson(hr.client, await approve({doneOn: '25/9/2569'}))
 
-  await postAccepted(t, auditor, `${plan}/editions`, {reason: 'ปรับแผน'})
+  await postAndAssertAccepted(t, auditor, `${plan}/editions`, {reason: 'ปรับแผน'})
   const changedSince = await approve()
   t.true(isAwaitingVerification(changedSince))
   t.regex(JSON.stringify((await readPageJson(hr, changedSince.location ?? '')).document), /สำนักงานคลัง/)
@@ -172,8 +177,13 @@ test('the approval of a plan that replaces a deleted, previously approved plan n
   await approve()
   for (const path of [(await readActionsSignedOnPaper(auditor.client, plan))[0]?.withdraw ?? '', `${plan}/removal`])
     t.is((await submitWithScan(auditor.client, path, {reason: 'พิมพ์ผิด'}, [])).status, 303)
-  const again = await postAccepted(t, auditor, '/audit/plans', {year: '2570'})
-  await postAccepted(t, auditor, `${again}/items`, planItemInput({agency: treasury, auditors: [auditor.officialId]}))
+  const again = await postAndAssertAccepted(t, auditor, '/audit/plans', {year: '2570'})
+  await postAndAssertAccepted(
+    t,
+    auditor,
+    `${again}/items`,
+    planItemInput({agency: treasury, auditors: [auditor.officialId]}),
+  )
   t.true(
     isAwaitingVerification(
       await submitWithScan(auditor.client, `${again}/from-paper`, {doneOn: today, signer: governor.name}),
@@ -190,14 +200,14 @@ test('when the chief auditor proposes ending a rule that the audit plan breaches
     .where('ruleId', 'like', '%plan-approved-in-september')
     .where('outcome', '=', 'breached')
     .executeTakeFirstOrThrow()
-  const change = await postAccepted(t, auditor, `/compliance/rules/${ruleId}/end`, {
+  const change = await postAndAssertAccepted(t, auditor, `/compliance/rules/${ruleId}/end`, {
     fromDay: '1/10/2567',
     reason: 'เลิกใช้',
   })
   await runJobs(deps)
-  const request = await postAccepted(t, auditor, `${change}/proposal`, {route: 'governor'})
+  const request = await postAndAssertAccepted(t, auditor, `${change}/proposal`, {route: 'governor'})
   const pen = {signer: governor.officialId, outcome: 'approve', signedOn: today}
-  const sent = await submitWithScan(auditor.client, `${request}/paper`, pen, [{...scan, field: 'scan'}])
+  const sent = await submitWithScan(auditor.client, `${request}/paper`, pen, [{...sampleScanUpload, field: 'scan'}])
   const memorandum = JSON.stringify((await readPageJson(hr, sent.location ?? '')).document)
   t.true(memorandum.includes(label) && memorandum.includes('ความรับผิดชอบของหัวหน้าหน่วยตรวจสอบภายใน'))
   await confirmAsSecondPerson(hr.client, sent)

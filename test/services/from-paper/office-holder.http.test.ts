@@ -1,5 +1,5 @@
 import test from 'ava'
-import {postAccepted, readPageJson} from '../../support/audit/audit-plans.ts'
+import {postAndAssertAccepted, readPageJson} from '../../support/audit/audit-plans.ts'
 import {setUpFourAccountOffice} from '../../support/services/four-accounts.ts'
 import {createCommitteeOfOfficeHolders, draftPlan, submitAcceptedWithScan} from '../../support/services/paper-acts.ts'
 
@@ -7,7 +7,7 @@ test('an approval slip prints the name of a governor who has no account, and lea
   const office = await setUpFourAccountOffice(t)
   const {auditor, governor, deputy, official, home} = office
   const plan = await draftPlan(t, office)
-  const request = await postAccepted(t, auditor, `${plan}/proposal`, {route: 'deputy-governor', note: ''})
+  const request = await postAndAssertAccepted(t, auditor, `${plan}/proposal`, {route: 'deputy-governor', note: ''})
   const printed = async () => {
     const {text} = await auditor.client.get(`${request}/print`)
     return [governor, deputy].map(({name}) => text.includes(`(${name})`))
@@ -24,7 +24,7 @@ test('a meeting invitation prints the secretary’s name as signer, and a letter
   const committeeId = await createCommitteeOfOfficeHolders(t, office)
   const minutes = {committeeId, number: '4', doneOn: '18/11/2569', 'title-1': 'อัตรากำลัง', 'text-1': 'เห็นชอบ'}
   await submitAcceptedWithScan(t, secretary, '/meetings/from-paper', {...minutes, signer: governor.name})
-  const meeting = await postAccepted(t, secretary, '/meetings', {
+  const meeting = await postAndAssertAccepted(t, secretary, '/meetings', {
     committeeId,
     heldOn: '10/2/2570',
     startsAt: '09:30',
@@ -39,7 +39,7 @@ test('a meeting invitation prints the secretary’s name as signer, and a letter
     [offered, governor.name],
     ['ปลัดจังหวัด', null],
   ]) {
-    await postAccepted(t, secretary, letters, {addressee: 'คลังจังหวัด', text: 'เพื่อทราบ', signer})
+    await postAndAssertAccepted(t, secretary, letters, {addressee: 'คลังจังหวัด', text: 'เพื่อทราบ', signer})
     const letter = await deps.db
       .selectFrom('resolutionLetter')
       .select('id')

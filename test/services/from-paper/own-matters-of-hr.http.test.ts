@@ -1,10 +1,10 @@
 import test, {type ExecutionContext} from 'ava'
 import {translator} from '#core'
 import {newId} from '#lib'
-import {publicationPath, salaryLinePath} from '#modules/salary/round/round.ts'
+import {roundPublicationPrintPath, salaryLinePath} from '#modules/salary/round/round.ts'
 import {runJobs} from '#services/jobs'
 import {extractErrorText} from '../../support/committee/meetings.ts'
-import {person} from '../../support/people.ts'
+import {createTestPerson} from '../../support/people.ts'
 import {confirmAsSecondPerson, isAwaitingVerification} from '../../support/personnel/comparison.ts'
 import {extractFieldError, provinceIssuerInput, setUpHrOfficeForPaperEntry} from '../../support/personnel/hr-papers.ts'
 import {prefilledValues} from '../../support/personnel/official-form.ts'
@@ -44,7 +44,9 @@ test('the governor may sign an order that assigns the governor an additional dut
 
 test('when a user enters a paper-signed order about their own pay, a second person must verify the order and any change to it', async (t) => {
   const {deps, order, nobody, provinceId, clerk, auditor, send} = await setUpHrOfficeForPaperEntry(t)
-  const client = nobody.as((await person(deps, {roles: ['hr-officer'], unitId: provinceId, name: clerk.name})).cookie)
+  const client = nobody.as(
+    (await createTestPerson(deps, {roles: ['hr-officer'], unitId: provinceId, name: clerk.name})).cookie,
+  )
   const path = await order()
   const {id} = await deps.db.selectFrom('personnelOrderLine').select('id').executeTakeFirstOrThrow()
   const enforce = async () => {
@@ -137,7 +139,7 @@ test('a user can enter a paper-signed salary order that gives them the standard 
   await save(`${href}/issue`)
   t.is((await readOpenAlertTexts(auditor.client)).filter((text) => text.includes('ตามตารางร้อยละ')).length, 1)
   await runJobs(deps)
-  for (const paper of [`${round}/letters/print`, publicationPath(round.split('/').at(-1) ?? '')])
+  for (const paper of [`${round}/letters/print`, roundPublicationPrintPath(round.split('/').at(-1) ?? '')])
     t.true((await client.get(paper)).text.includes(`(${governor.name})`), paper)
 })
 

@@ -2,7 +2,7 @@ import test from 'ava'
 import {runComplianceCheck} from '#modules/compliance'
 import {changeOfficial} from '../../modules/compliance/support.ts'
 import {testDeps} from '../../support/app.ts'
-import {postAccepted} from '../../support/audit/audit-plans.ts'
+import {postAndAssertAccepted} from '../../support/audit/audit-plans.ts'
 import {auditSignerCases} from '../../support/audit/audit-signers.ts'
 import {riskResultInput} from '../../support/control/paper-year.ts'
 import {quick} from '../../support/marks.ts'
@@ -69,7 +69,7 @@ const rows: SignerTestCase[] = [
   {
     act: 'pmqa-approved',
     async open(t, {hr}) {
-      const year = await postAccepted(t, hr, '/duties/years/new', {kind: 'pmqa', fiscalYear: '2570'})
+      const year = await postAndAssertAccepted(t, hr, '/duties/years/new', {kind: 'pmqa', fiscalYear: '2570'})
       await submitAcceptedWithScan(t, hr, `${year}/pmqa/profile`, {mission: 'บริหารงานจังหวัด'}, [])
       return {typist: hr, path: `${year}/pmqa/from-paper`, fields}
     },
@@ -78,10 +78,10 @@ const rows: SignerTestCase[] = [
     (kind): SignerTestCase => ({
       act: `ethics-${kind}-approved`,
       async open(t, {hr}) {
-        const year = await postAccepted(t, hr, '/duties/years/new', {kind: 'ethics', fiscalYear: '2569'})
+        const year = await postAndAssertAccepted(t, hr, '/duties/years/new', {kind: 'ethics', fiscalYear: '2569'})
         const at = year.replace('/years', '/ethics/years')
-        await postAccepted(t, hr, `${at}/responsible`, {responsible: 'กลุ่มงานบริหารทรัพยากรบุคคล'})
-        await postAccepted(t, hr, `${at}/planned`, {kind: 'training', title: 'อบรม', plannedOn: '1/8/2569'})
+        await postAndAssertAccepted(t, hr, `${at}/responsible`, {responsible: 'กลุ่มงานบริหารทรัพยากรบุคคล'})
+        await postAndAssertAccepted(t, hr, `${at}/planned`, {kind: 'training', title: 'อบรม', plannedOn: '1/8/2569'})
         return {typist: hr, path: `${at}/${kind}/from-paper`, fields}
       },
     }),
@@ -113,7 +113,7 @@ const rows: SignerTestCase[] = [
         occasion: 'ปีใหม่',
         receivedOn: today,
       }
-      const gift = await postAccepted(t, hr, `/integrity/gifts/officials/${deputy.officialId}/from-paper`, {
+      const gift = await postAndAssertAccepted(t, hr, `/integrity/gifts/officials/${deputy.officialId}/from-paper`, {
         ...silk,
         ...fields,
       })
@@ -133,12 +133,11 @@ const rows: SignerTestCase[] = [
     async open(t, {hr, clerk}) {
       const origin = {channel: 'commander', sender: 'สำนักงานคลังจังหวัด', receivedOn: '1/9/2569', signed: 'no'}
       const complaint = {title: 'ละทิ้งหน้าที่', category: 'duty', accused: clerk.name, what: 'ไม่มาปฏิบัติราชการหลายครั้ง'}
-      const docket = (await postAccepted(t, hr, '/integrity/complaints/new', {...origin, ...complaint})).replace(
-        /\?.*/,
-        '',
-      )
+      const docket = (
+        await postAndAssertAccepted(t, hr, '/integrity/complaints/new', {...origin, ...complaint})
+      ).replace(/\?.*/, '')
       const post = {personnelType: 'ข้าราชการ', rank: 'วิชาการ ชำนาญการ', administration: 'provincial'}
-      await postAccepted(t, hr, `${docket}/steps/new/post-stated`, {...post, onDay: today, source: 'ก.พ. 7'})
+      await postAndAssertAccepted(t, hr, `${docket}/steps/new/post-stated`, {...post, onDay: today, source: 'ก.พ. 7'})
       const step = {onDay: '4/9/2569', marks: ['signed', 'identified', 'enough'], end: 'ours', words: 'อยู่ในอำนาจ'}
       return {typist: hr, concerned: clerk, path: `${docket}/steps/new/screened?paper=1`, fields: step}
     },
@@ -160,7 +159,7 @@ const rows: SignerTestCase[] = [
     async open(t, {deps, admin, hr, deputy, account, provinceId}) {
       const {accountId} = await account('committee-secretary', deputy)
       const grant = {role: 'governor', unitId: provinceId, fromDay: today, reason: 'ตามคำสั่ง'}
-      await postAccepted(t, admin, `/accounts/${accountId}/grants`, grant)
+      await postAndAssertAccepted(t, admin, `/accounts/${accountId}/grants`, grant)
       const {id} = await deps.db
         .selectFrom('roleGrant')
         .select('id')

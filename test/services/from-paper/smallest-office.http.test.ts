@@ -8,8 +8,8 @@ import {loadApprovalKinds} from '#services/approvals'
 import {runJobs} from '#services/jobs'
 import {changeOfficial} from '../../modules/compliance/support.ts'
 import {type Client, type TestResponse, testDeps} from '../../support/app.ts'
-import {readActionsSignedOnPaper, scan, submitWithScan} from '../../support/audit/audit-paper.ts'
-import {extractFormErrors, idFromPath, postAccepted, readPageJson} from '../../support/audit/audit-plans.ts'
+import {readActionsSignedOnPaper, sampleScanUpload, submitWithScan} from '../../support/audit/audit-paper.ts'
+import {extractFormErrors, idFromPath, postAndAssertAccepted, readPageJson} from '../../support/audit/audit-plans.ts'
 import {auditSignerCases} from '../../support/audit/audit-signers.ts'
 import {dismissComplaintInput, openComplaintInMinimalOffice} from '../../support/integrity/small-case.ts'
 import {quick} from '../../support/marks.ts'
@@ -70,7 +70,7 @@ async function signOpenRequest(
           'signedOn-2': today,
         }
       : {signer: governor.officialId, outcome}
-  return submitWithScan(client, path, {...pens, signedOn: today}, [{...scan, field: 'scan'}])
+  return submitWithScan(client, path, {...pens, signedOn: today}, [{...sampleScanUpload, field: 'scan'}])
 }
 
 async function reportedAudit(t: ExecutionContext, office: HrPaperOffice) {
@@ -125,7 +125,7 @@ const exceptions = (
       const results = deps.db.selectFrom('ruleResult').select('id').where('subjectId', '=', office[about].officialId)
       const {id} = await results.where('ruleId', '=', 'civil-service/retirement-date').executeTakeFirstOrThrow()
       const exception = {justification: 'รอคำวินิจฉัย', evidence: 'หนังสือ', untilOn: '15/2/2570', ...signedBy(office)}
-      return hr.client.upload(`/compliance/results/${id}/exception/from-paper`, exception, scan)
+      return hr.client.upload(`/compliance/results/${id}/exception/from-paper`, exception, sampleScanUpload)
     },
   }),
 )
@@ -170,7 +170,7 @@ const rows: Row[] = [
       await deps.db.insertInto('engagementReport').values(first).execute()
       await submitAcceptedWithScan(t, office.auditor, `${report}/revision`, {reason}, [])
       await submitAcceptedWithScan(t, office.auditor, `${report}/edit`, {summary: 'สรุปฉบับแก้ไข', rating: ''}, [])
-      await postAccepted(t, office.auditor, `${report}/proposal`, {route: 'governor', note: ''})
+      await postAndAssertAccepted(t, office.auditor, `${report}/proposal`, {route: 'governor', note: ''})
       return signOpenRequest(office, office.auditor, 'note')
     },
   },
@@ -183,7 +183,7 @@ const rows: Row[] = [
       const finding = `/audit/findings/${await importUnansweredFinding(t, office)}`
       await deps.db.updateTable('finding').set({engagementId}).execute()
       const {location} = await submitAcceptedWithScan(t, auditor, `${finding}/editions/withdrawal`, {reason}, [])
-      await postAccepted(t, auditor, `${location?.split('?')[0]}/proposal`, {route: 'governor', note: ''})
+      await postAndAssertAccepted(t, auditor, `${location?.split('?')[0]}/proposal`, {route: 'governor', note: ''})
       return signOpenRequest(office, auditor)
     },
   },
@@ -211,9 +211,9 @@ const rows: Row[] = [
     second: 'auditor',
     async type(t, office) {
       const rule = '/compliance/rules/civil-service/probation-evaluated'
-      const change = await postAccepted(t, office.hr, `${rule}/end`, {fromDay: '1/1/2568', reason: 'เลิกใช้'})
+      const change = await postAndAssertAccepted(t, office.hr, `${rule}/end`, {fromDay: '1/1/2568', reason: 'เลิกใช้'})
       await runJobs(office.deps)
-      await postAccepted(t, office.hr, `${change}/proposal`, {route: 'governor'})
+      await postAndAssertAccepted(t, office.hr, `${change}/proposal`, {route: 'governor'})
       return signOpenRequest(office, office.hr)
     },
   },
@@ -225,7 +225,7 @@ const rows: Row[] = [
       const {path, record: recordStep} = await openComplaintInMinimalOffice(office, clerk)
       await recordStep('screened', dismissComplaintInput)
       await deps.db.updateTable('docket').set({receivedOn: '2010-01-04', closedOn: '2010-02-01'}).execute()
-      await postAccepted(t, hr, '/duties/privacy/retention/docket/list', {records: idFromPath(path)})
+      await postAndAssertAccepted(t, hr, '/duties/privacy/retention/docket/list', {records: idFromPath(path)})
       return signOpenRequest(office, hr)
     },
   },
@@ -235,7 +235,7 @@ const rows: Row[] = [
     async type(t, office) {
       const {deps, client, hr, clerk} = office
       const list = await office.post('/duties/development/documents/new?matter=decoration-list&year=2570', {})
-      await postAccepted(t, {client}, '/duties/decorations?view=reach', {ids: `${clerk.officialId}-order`})
+      await postAndAssertAccepted(t, {client}, '/duties/decorations?view=reach', {ids: `${clerk.officialId}-order`})
       // Users cannot nominate themselves, so simulate a nomination by a colleague who has since left.
       await deps.db.updateTable('decorationProposal').set({officialId: hr.officialId}).execute()
       return submitWithScan(client, `${list}/from-paper`, signedBy(office))
@@ -264,7 +264,7 @@ const rows: Row[] = [
       const {client, hr, governor} = office
       const gift = {what1: 'ผ้าไหม', value1: '900', giver: 'ผู้รับจ้าง', giverIs: 'connected', occasion: 'ปีใหม่'}
       const report = `/integrity/gifts/officials/${hr.officialId}/from-paper`
-      const path = await postAccepted(t, {client}, report, {...gift, receivedOn: today, doneOn: today})
+      const path = await postAndAssertAccepted(t, {client}, report, {...gift, receivedOn: today, doneOn: today})
       return submitWithScan(
         client,
         `${path}/paper-decision`,

@@ -7,14 +7,14 @@ import {listFolderProblems, runHealthChecks} from '#services/health'
 import {runJobs, scheduleJob} from '#services/jobs'
 import {serve, testDeps} from '../../support/app.ts'
 import {tempFolder} from '../../support/folder.ts'
-import {person} from '../../support/people.ts'
+import {createTestPerson} from '../../support/people.ts'
 
 async function office(t: ExecutionContext) {
   const deps = await testDeps(t)
   const folder = tempFolder(t)
   const backups = join(folder, 'backups')
   deps.config = readConfig({DATA_DIR: folder, BACKUP_DIR: backups})
-  const admin = (await serve(t, deps)).as((await person(deps, {roles: ['administrator']})).cookie)
+  const admin = (await serve(t, deps)).as((await createTestPerson(deps, {roles: ['administrator']})).cookie)
   const later = (hours: number) => ({
     ...deps,
     clock: {...deps.clock, now: () => new Date(Date.parse(deps.clock.now()) + hours * 3_600_000).toISOString()},
@@ -70,7 +70,7 @@ test('a failed job is listed first on the health page with its cause, however ma
 
 test('the cause of a failed job contains no record data, and only the administrator sees it', async (t) => {
   const {deps, admin, failWith} = await office(t)
-  const head = await person(deps, {roles: ['hr-head']})
+  const head = await createTestPerson(deps, {roles: ['hr-head']})
   const refusal = new Refusal('conflict', {key: 'backup.made', values: {file: 'Somchai'}})
   const fault = await failWith(new TypeError('Somchai'), head.accountId)
   for (const page of [fault, await failWith(refusal), await failWith(refusal, head.accountId)]) {

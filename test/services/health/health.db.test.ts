@@ -11,7 +11,7 @@ import {jobs, scheduleJob} from '#services/jobs'
 import {serve, testDeps} from '../../support/app.ts'
 import {onServer} from '../../support/database.ts'
 import {isWindows, tempFolder} from '../../support/folder.ts'
-import {person} from '../../support/people.ts'
+import {createTestPerson} from '../../support/people.ts'
 
 async function open(t: ExecutionContext): Promise<Deps> {
   const deps = await testDeps(t, {modules: [health, jobs, files]})
@@ -42,7 +42,7 @@ test('the health checks detect a world-readable key file, a missing data folder 
 
 test('the health checks detect a clock that is earlier than the latest audit trail event', async (t) => {
   const deps = await open(t)
-  const {caller} = await person(deps)
+  const {caller} = await createTestPerson(deps)
   await transact(deps, caller, async (tx) => tx.record({type: 'test.mark.made', subject: 'Mark', subjectId: '1'}))
   const yesterday = {...deps, clock: {...deps.clock, now: () => new Date(Date.now() - 86_400_000).toISOString()}}
   t.deepEqual(await wrongOf(yesterday), ['clock'])
@@ -62,8 +62,8 @@ test('the health checks detect a missing append-only trigger on the audit trail'
 
 test('/health shows details to the administrator, only a status to a client without a session, and 403 to other users', async (t) => {
   const deps = await open(t)
-  const administrator = await person(deps, {roles: ['administrator']})
-  const head = await person(deps, {roles: ['hr-head']})
+  const administrator = await createTestPerson(deps, {roles: ['administrator']})
+  const head = await createTestPerson(deps, {roles: ['hr-head']})
   await scheduleJob(deps.db, {kind: 'files.forget', payload: {name: 'ลับ'}, accountId: head.accountId})
   const client = await serve(t, deps)
   t.deepEqual((await client.getJson('/health')).json(), {status: 'ok'})
@@ -77,7 +77,7 @@ test('/health shows details to the administrator, only a status to a client with
 
 test('the administrator’s confirmation of the server clock must give the server’s current date, and records no event unless the clock has jumped', async (t) => {
   const deps = await open(t)
-  const admin = (await serve(t, deps)).as((await person(deps, {roles: ['administrator']})).cookie)
+  const admin = (await serve(t, deps)).as((await createTestPerson(deps, {roles: ['administrator']})).cookie)
   t.is((await admin.post('/health/clock', {day: '1/1/2560'})).status, 422)
   t.is((await admin.post('/health/clock', {day: systemClock().today()})).status, 303)
   t.deepEqual(await deps.db.selectFrom('event').select('id').where('subject', '=', 'Health').execute(), [])
@@ -89,7 +89,7 @@ const checkNamed = async (deps: Deps, name: string) =>
 test('backups on the disk of the database are a warning, and a nearly full backup disk is a fault', async (t) => {
   const deps = await open(t)
   const {dataDir} = deps.config
-  const {cookie, caller} = await person(deps, {roles: ['administrator']})
+  const {cookie, caller} = await createTestPerson(deps, {roles: ['administrator']})
   t.like(await checkNamed(deps, 'backupDisk'), {ok: true, caveat: 'unchecked'})
   deps.config.backupDir = join(dataDir, 'not', 'created', 'yet')
   t.like(await checkNamed(deps, 'backupDisk'), {ok: true, caveat: 'warning'})

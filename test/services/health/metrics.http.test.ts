@@ -3,7 +3,7 @@ import {readConfig} from '#core'
 import {scheduleJob} from '#services/jobs'
 import {serve, testDeps} from '../../support/app.ts'
 import {quick} from '../../support/marks.ts'
-import {person} from '../../support/people.ts'
+import {createTestPerson} from '../../support/people.ts'
 
 const token = 'sixteen-letters-and-more'
 const asPrometheus = {authorization: `Bearer ${token}`}
@@ -12,7 +12,7 @@ async function opened(t: ExecutionContext) {
   const deps = await testDeps(t)
   deps.config.metricsToken = token
   const client = await serve(t, deps)
-  const admin = client.as((await person(deps, {roles: ['administrator']})).cookie)
+  const admin = client.as((await createTestPerson(deps, {roles: ['administrator']})).cookie)
   return {deps, client, admin, scrape: async () => (await client.get('/metrics', asPrometheus)).text}
 }
 

@@ -7,13 +7,13 @@ import {serve, testDeps} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
 import {htmlProblems, unescapeTemplateHtml} from '../../support/html.ts'
 import {quick} from '../../support/marks.ts'
-import {person} from '../../support/people.ts'
+import {createTestPerson} from '../../support/people.ts'
 
 const once = onceOf(test)
 
 async function reader(t: ExecutionContext, ...roles: Role[]) {
   const deps = await testDeps(t)
-  return (await serve(t, deps)).as((await person(deps, {roles})).cookie)
+  return (await serve(t, deps)).as((await createTestPerson(deps, {roles})).cookie)
 }
 
 const hrefs = (links: {href: string}[]) => links.map(({href}) => href)
@@ -26,7 +26,7 @@ once('the help index lists the guides for the reader’s roles separately from t
 
 once('a page’s help link opens the tasks that best match the page, and contains no record id', async (t) => {
   const deps = await testDeps(t)
-  const {cookie, accountId} = await person(deps, {roles: ['administrator']})
+  const {cookie, accountId} = await createTestPerson(deps, {roles: ['administrator']})
   const client = (await serve(t, deps)).as(cookie)
   t.true(
     unescapeTemplateHtml((await client.get(`/accounts/${accountId}`)).text).includes('href="/help?page=/accounts/:id"'),

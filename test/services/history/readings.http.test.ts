@@ -4,7 +4,7 @@ import {accessEventTypes} from '#services/history/text.ts'
 import {serve, testDeps} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
 import {quick} from '../../support/marks.ts'
-import {person} from '../../support/people.ts'
+import {createTestPerson} from '../../support/people.ts'
 import {insertOfficialFromForm} from '../../support/personnel/official-form.ts'
 import {treasuryOfficeName} from '../../support/personnel/personnel-file.ts'
 import {insertExampleUnits} from '../../support/personnel/province.ts'
@@ -17,9 +17,9 @@ test('only HR and the Chief of the Provincial Office see who viewed a personnel 
   const official = await insertOfficialFromForm(deps, 1, id(treasuryOfficeName))
   const unitId = units[0]?.id ?? ''
   const client = await serve(t, deps)
-  const as = async (role: Role) => client.as((await person(deps, {roles: [role], unitId})).cookie)
-  const looker = await person(deps, {roles: ['hr-officer'], unitId, name: 'ผู้เปิดดู'})
-  const owner = client.as((await person(deps, {officialId: official.id})).cookie)
+  const as = async (role: Role) => client.as((await createTestPerson(deps, {roles: [role], unitId})).cookie)
+  const looker = await createTestPerson(deps, {roles: ['hr-officer'], unitId, name: 'ผู้เปิดดู'})
+  const owner = client.as((await createTestPerson(deps, {officialId: official.id})).cookie)
   await client.as(looker.cookie).post(`/personnel/officials/${official.id}/revelation`)
   await transact(deps, looker.caller, async (tx) =>
     tx.record({type: 'personnel.official.exported', subject: 'Unit', subjectId: unitId, unitId}),
@@ -57,7 +57,7 @@ onceOf(test)('some role sees who downloaded the files of each confidential kind 
   const {units} = await insertExampleUnits(deps)
   const unitId = units[0]?.id ?? ''
   const ofOffice = roles.filter((role) => !['committee-member', 'external-assessor', 'peer-reviewer'].includes(role))
-  const {ability} = (await person(deps, {roles: ofOffice, unitId})).caller
+  const {ability} = (await createTestPerson(deps, {roles: ofOffice, unitId})).caller
   const unwatched = [...recordKinds(deps)]
     .filter(([subject, {confidential}]) => confidential && !can(ability, 'read', 'Reading', {subject, unitId}))
     .map(([subject]) => subject)

@@ -1,12 +1,12 @@
 import test from 'ava'
 import {loadTimeline} from '#services/history'
 import {testDeps} from '../../support/app.ts'
-import {person} from '../../support/people.ts'
+import {createTestPerson} from '../../support/people.ts'
 import {fakeRecordsModule, insertFakeRecords, recordFakeEvents} from '../../support/services/papers.ts'
 
 test('a record’s timeline describes its 20 newest events, and links to the full trail', async (t) => {
   const deps = await testDeps(t, {modules: [fakeRecordsModule()]})
-  const reader = await person(deps, {name: 'ผู้อ่าน'})
+  const reader = await createTestPerson(deps, {name: 'ผู้อ่าน'})
   const [id = ''] = await insertFakeRecords(deps, reader)
   for (let round = 1; round <= 21; round++)
     await recordFakeEvents(deps, reader, [id], {
@@ -22,7 +22,7 @@ test('a record’s timeline describes its 20 newest events, and links to the ful
 
 test('a timeline omits checksums, but shows the other fields of the same change', async (t) => {
   const deps = await testDeps(t, {modules: [fakeRecordsModule({messages: 'ledger'})]})
-  const reader = await person(deps)
+  const reader = await createTestPerson(deps)
   const [id = ''] = await insertFakeRecords(deps, reader)
   await recordFakeEvents(deps, reader, [id], {after: {value: 1, fileHash: 'ab'.repeat(32)}})
   const {events} = await loadTimeline(deps, reader.caller, 'Paper', id, 'th')
@@ -31,8 +31,8 @@ test('a timeline omits checksums, but shows the other fields of the same change'
 
 test('the timeline is empty for a user who may not read the record', async (t) => {
   const deps = await testDeps(t, {modules: [fakeRecordsModule()]})
-  const reader = await person(deps)
-  const other = await person(deps)
+  const reader = await createTestPerson(deps)
+  const other = await createTestPerson(deps)
   const [id = ''] = await insertFakeRecords(deps, reader)
   await recordFakeEvents(deps, reader, [id])
   t.deepEqual(await loadTimeline(deps, other.caller, 'Paper', id, 'th'), {events: [], all: null})
@@ -41,7 +41,7 @@ test('the timeline is empty for a user who may not read the record', async (t) =
 
 test('a timeline omits routine events, and links to the full trail', async (t) => {
   const deps = await testDeps(t, {modules: [fakeRecordsModule({routine: ['settings.setting.changed']})]})
-  const reader = await person(deps)
+  const reader = await createTestPerson(deps)
   const [id = ''] = await insertFakeRecords(deps, reader)
   await recordFakeEvents(deps, reader, [id])
   await recordFakeEvents(deps, reader, [id], {type: 'settings.holiday.added'})

@@ -5,13 +5,13 @@ import {listReadableEvents, loadReadableRecordSets} from '#services/history'
 import {findPageOfRecentEvents, minIdAtInstant} from '#services/history/trail-list.store.ts'
 import {testDeps} from '../../support/app.ts'
 import {quick} from '../../support/marks.ts'
-import {person, type TestPerson} from '../../support/people.ts'
+import {createTestPerson, type TestPerson} from '../../support/people.ts'
 import {watchQueryPlans} from '../../support/query-plans.ts'
 import {fakeRecordsModule, insertFakeRecords, recordFakeEvents} from '../../support/services/papers.ts'
 
 const open = async (t: ExecutionContext) => {
   const deps = await testDeps(t, {modules: [fakeRecordsModule()]})
-  return {deps, reader: await person(deps), other: await person(deps)}
+  return {deps, reader: await createTestPerson(deps), other: await createTestPerson(deps)}
 }
 
 async function seen(deps: Deps, {caller}: TestPerson, size = 1000) {

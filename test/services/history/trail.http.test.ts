@@ -3,13 +3,13 @@ import type {RecordKind} from '#core'
 import {history} from '#services/history'
 import {settings} from '#services/settings'
 import {serve, testDeps} from '../../support/app.ts'
-import {person} from '../../support/people.ts'
+import {createTestPerson} from '../../support/people.ts'
 import {fakeRecordsModule, insertFakeRecords, recordFakeEvents} from '../../support/services/papers.ts'
 
 const open = async (t: ExecutionContext, more: Partial<RecordKind> = {}) => {
   const deps = await testDeps(t, {modules: [settings, fakeRecordsModule(more), history]})
-  const reader = await person(deps, {name: 'ผู้อ่าน'})
-  const other = await person(deps, {name: 'ผู้อื่น'})
+  const reader = await createTestPerson(deps, {name: 'ผู้อ่าน'})
+  const other = await createTestPerson(deps, {name: 'ผู้อื่น'})
   const client = await serve(t, deps)
   return {deps, reader, other, client: client.as(reader.cookie), others: client.as(other.cookie)}
 }
@@ -112,7 +112,7 @@ test('an invalid date in the query string shows an error, and the trail is still
 
 test('the administrator sees trail events for settings, but none for the departments’ records', async (t) => {
   const {deps, reader} = await open(t)
-  const administrator = await person(deps, {roles: ['administrator']})
+  const administrator = await createTestPerson(deps, {roles: ['administrator']})
   const client = (await serve(t, deps)).as(administrator.cookie)
   await recordFakeEvents(deps, reader, await insertFakeRecords(deps, reader))
   await client.post('/settings/files.megabytes', {value: '10', reason: 'เครือข่ายช้า'})

@@ -13,7 +13,7 @@ import {setUpEngagementWithLedger} from '../../support/audit/analysis.ts'
 import {setUpAuditUnitWithDraftPlan} from '../../support/audit/audit-paper.ts'
 import {setUpWorkingPaperWithSampleTests} from '../../support/audit/tick-sheets.ts'
 import {committeeWithMembers} from '../../support/committee/meetings.ts'
-import {centreOffice} from '../../support/damrongtham/centre.ts'
+import {setUpDamrongthamCentre} from '../../support/damrongtham/centre.ts'
 import {onceOf} from '../../support/database.ts'
 import {setUpYearlyDutiesOffice} from '../../support/duties/duties.ts'
 import {readCleanTable} from '../../support/formats/table-forms.ts'
@@ -21,7 +21,7 @@ import {htmlProblems} from '../../support/html.ts'
 import {quick} from '../../support/marks.ts'
 import {earlierFindingCsvLines, findingImportCsvHeader, planItemCsvLines} from '../../support/moving-in/audit.ts'
 import {callerForTestAccount} from '../../support/people.ts'
-import {agreementOffice} from '../../support/performance/agreements.ts'
+import {setUpAgreementOffice} from '../../support/performance/agreements.ts'
 import {setUpPersonnelOrderOffice} from '../../support/personnel/hr-desk.ts'
 import {setUpOfficeForLeaveTests} from '../../support/personnel/leave.ts'
 import {fakeNationalId} from '../../support/personnel/personnel-file.ts'
@@ -74,7 +74,7 @@ const bySecretary = (what: string, lines: string[]) => async (t: ExecutionContex
 }
 
 const byCentre = (what: string, lines: string[]) => async (t: ExecutionContext) => {
-  const {deps, officer: client} = await centreOffice(t)
+  const {deps, officer: client} = await setUpDamrongthamCentre(t)
   return {deps, client, path: `/damrongtham/${what}/import`, lines}
 }
 
@@ -134,7 +134,7 @@ const samples: Record<string, (t: ExecutionContext) => Promise<Sample>> = {
     return {deps, client, path: '/duties/decorations/import', lines, unmatched: true}
   },
   async agreement(t) {
-    const {deps, hr, drafted} = await agreementOffice(t)
+    const {deps, hr, drafted} = await setUpAgreementOffice(t)
     const lines = [
       'ตัวชี้วัด,น้ำหนัก,หน่วยวัด,ระดับ 1,ระดับ 2,ระดับ 3,ระดับ 4,ระดับ 5,ผู้รับผิดชอบ',
       `การเบิกจ่าย,33.33333,ร้อยละ,60,70,80,90,100,${stranger}`,

@@ -2,7 +2,7 @@ import test from 'ava'
 import {transact} from '#core'
 import {type JobRunner, jobs, runJobs, scheduleJob, startJobs} from '#services/jobs'
 import {serve, testDeps} from '../../support/app.ts'
-import {person} from '../../support/people.ts'
+import {createTestPerson} from '../../support/people.ts'
 
 const kind = 'files.forget'
 const runner = (run: JobRunner) => [jobs, {name: 'test', jobs: {[kind]: run}}]
@@ -11,7 +11,7 @@ const opened: JobRunner = async () => ({location: '/jobs', said: {key: 'job.lead
 
 test('the user who requested a job sees its outcome and a link to its result', async (t) => {
   const deps = await testDeps(t, {modules: runner(opened)})
-  const asker = await person(deps)
+  const asker = await createTestPerson(deps)
   const client = (await serve(t, deps)).as(asker.cookie)
   const id = await scheduleJob(deps.db, {kind, accountId: asker.accountId})
   const before = await client.get(`/jobs/${id}`)
@@ -27,8 +27,8 @@ test('the user who requested a job sees its outcome and a link to its result', a
 
 test('the administrator sees the type and status of any user’s job, but not its payload or result', async (t) => {
   const deps = await testDeps(t, {modules: runner(opened)})
-  const asker = await person(deps)
-  const administrator = await person(deps, {roles: ['administrator']})
+  const asker = await createTestPerson(deps)
+  const administrator = await createTestPerson(deps, {roles: ['administrator']})
   const client = (await serve(t, deps)).as(administrator.cookie)
   const id = await scheduleJob(deps.db, {kind, accountId: asker.accountId, payload: {name: 'ลับ'}})
   await runJobs(deps)
@@ -40,8 +40,8 @@ test('the administrator sees the type and status of any user’s job, but not it
 
 test('another user’s job gets the same 404 as a nonexistent job', async (t) => {
   const deps = await testDeps(t, {modules: runner(opened)})
-  const asker = await person(deps)
-  const other = await person(deps)
+  const asker = await createTestPerson(deps)
+  const other = await createTestPerson(deps)
   const client = (await serve(t, deps)).as(other.cookie)
   const id = await scheduleJob(deps.db, {kind, accountId: asker.accountId})
   const hidden = await client.getJson(`/jobs/${id}`)
@@ -52,8 +52,8 @@ test('another user’s job gets the same 404 as a nonexistent job', async (t) =>
 
 test('the job list shows only the user’s own jobs, newest first, across pages', async (t) => {
   const deps = await testDeps(t, {modules: runner(opened)})
-  const asker = await person(deps)
-  const other = await person(deps)
+  const asker = await createTestPerson(deps)
+  const other = await createTestPerson(deps)
   const client = (await serve(t, deps)).as(asker.cookie)
   await scheduleJob(deps.db, {kind, accountId: other.accountId})
   const ids: string[] = []
@@ -86,7 +86,7 @@ test('a job’s progress is visible while its transaction is still open', async 
       }),
     ),
   })
-  const asker = await person(deps)
+  const asker = await createTestPerson(deps)
   const client = (await serve(t, deps)).as(asker.cookie)
   const id = await scheduleJob(deps.db, {kind, accountId: asker.accountId})
   const running = startJobs(deps, {pollMs: 20})

@@ -3,7 +3,7 @@ import {type Deps, type Module, transact} from '#core'
 import {Refusal} from '#lib'
 import {type JobRunner, jobs, loadJobProgress, runJobs, scheduleJob} from '#services/jobs'
 import {testDeps} from '../../support/app.ts'
-import {person} from '../../support/people.ts'
+import {createTestPerson} from '../../support/people.ts'
 
 const withRunner = (t: ExecutionContext, run: JobRunner, more: Partial<Module> = {}) =>
   testDeps(t, {modules: [jobs, {name: 'test', jobs: {'test.work': run}, ...more}]})
@@ -20,7 +20,7 @@ const later = (deps: Deps, seconds: number): Deps => ({
 
 test('a job queued in a transaction that is rolled back never runs', async (t) => {
   const deps = await withRunner(t, async () => t.fail() as never)
-  const {caller} = await person(deps)
+  const {caller} = await createTestPerson(deps)
   const work = transact(deps, caller, async ({db}) => {
     await scheduleJob(db, {kind})
     throw new Error('not this time')
@@ -96,7 +96,7 @@ test('a job runs as the requesting account, with that account’s current roles'
     )
     return {}
   })
-  const asker = await person(deps, {roles: ['administrator']})
+  const asker = await createTestPerson(deps, {roles: ['administrator']})
   await scheduleJob(deps.db, {kind, accountId: asker.accountId})
   await runJobs(deps)
   t.deepEqual(seen, [asker.accountId, ['administrator'], true])
@@ -108,7 +108,7 @@ test('a job runs as the requesting account, with that account’s current roles'
 
 test('a job fails without running if its account has been closed', async (t) => {
   const deps = await withRunner(t, async () => t.fail() as never)
-  const {accountId} = await person(deps)
+  const {accountId} = await createTestPerson(deps)
   const id = await scheduleJob(deps.db, {kind, accountId})
   await deps.db.updateTable('account').set({closedAt: deps.clock.now()}).execute()
   await runJobs(deps)

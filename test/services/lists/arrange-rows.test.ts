@@ -2,7 +2,7 @@ import test from 'ava'
 import fc from 'fast-check'
 import {hiddenValue, type ListColumn} from '#services/lists'
 import {countRowsByGroup, readSortedFilteredRows, sortRows} from '#services/lists/arrange-rows.ts'
-import {parseListArrangement, toSortAndGroupParams} from '#services/lists/arrangement.ts'
+import {parseListSortAndGrouping, toSortAndGroupParams} from '#services/lists/arrangement.ts'
 
 type Person = {id: number; unit: string | null; level: string; retiresOn: string | null; pay: number; isOpen: boolean}
 
@@ -84,7 +84,7 @@ test('filtering a list by a group returns exactly the rows counted in that group
           const query = Object.fromEntries(toSortAndGroupParams({sort: null, countBy: [], selections}))
           const selected = await readSortedFilteredRows(
             {columns, readAll: () => rows},
-            parseListArrangement(query, columns),
+            parseListSortAndGrouping(query, columns),
           )
           t.is(selected?.length, count)
           reached.push(...idsOf(selected ?? []))
@@ -100,6 +100,6 @@ test('filtering a list by a group returns exactly the rows counted in that group
 
 test('sort, count and filter parameters are ignored for a column that is not offered to the reader', (t) => {
   const query = {sort: '-pay', countBy: 'pay', 'is.pay': '5'}
-  t.deepEqual(toSortAndGroupParams(parseListArrangement(query, [unit])), [])
-  t.is(toSortAndGroupParams(parseListArrangement(query, columns)).length, 3)
+  t.deepEqual(toSortAndGroupParams(parseListSortAndGrouping(query, [unit])), [])
+  t.is(toSortAndGroupParams(parseListSortAndGrouping(query, columns)).length, 3)
 })

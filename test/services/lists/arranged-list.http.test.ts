@@ -1,5 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
-import {postAccepted, readPageJson} from '../../support/audit/audit-plans.ts'
+import {postAndAssertAccepted, readPageJson} from '../../support/audit/audit-plans.ts'
 import {setUpAuditedAgency} from '../../support/audit/follow-up.ts'
 import {externalFindingInput} from '../../support/external-findings.ts'
 import {downloadWorkbookAsCsv} from '../../support/traces.ts'
@@ -15,7 +15,7 @@ async function threeFindings(t: ExecutionContext) {
     ['เงินยืม', 'สูง', '40,000', '30/4/2570'],
     ['ขาดใบเสร็จ', 'ต่ำ', '', '31/10/2570'],
   ] as const)
-    await postAccepted(
+    await postAndAssertAccepted(
       t,
       office.auditor,
       `${list}/others`,

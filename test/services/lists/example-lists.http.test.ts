@@ -2,7 +2,7 @@ import test, {type ExecutionContext} from 'ava'
 import {sumCounts} from '#lib'
 import {type Client, serve} from '../../support/app.ts'
 import {sortableListCases} from '../../support/arranged-lists.ts'
-import {exampleProvince, seeded} from '../../support/example.ts'
+import {createSeededTestDeps, exampleProvince} from '../../support/example.ts'
 import {signedInClient} from '../../support/people.ts'
 import {downloadWorkbookAsCsv} from '../../support/traces.ts'
 
@@ -47,7 +47,7 @@ async function checkCounts(t: ExecutionContext, client: Client, href: string, ro
 }
 
 test('every sortable list keeps the same rows when sorted, and its group counts add up and link to their rows', async (t) => {
-  const deps = await seeded(t, exampleProvince)
+  const deps = await createSeededTestDeps(t, exampleProvince)
   const nobody = await serve(t, deps)
   for (const {account, path, isMain} of sortableListCases) {
     const client = await signedInClient(deps, nobody, account)

@@ -6,9 +6,9 @@ import {addOrderLine} from '#modules/personnel/order/line/line.actions.ts'
 import {putRecordedOrderInForce} from '#modules/personnel/order/order.actions.ts'
 import {type Client, serve, testDeps} from '../../support/app.ts'
 import {setUpMeetingWithResolution} from '../../support/committee/assignments.ts'
-import {centreOffice} from '../../support/damrongtham/centre.ts'
-import {exampleProvince, seeded} from '../../support/example.ts'
-import {person, signedInClient} from '../../support/people.ts'
+import {setUpDamrongthamCentre} from '../../support/damrongtham/centre.ts'
+import {createSeededTestDeps, exampleProvince} from '../../support/example.ts'
+import {createTestPerson, signedInClient} from '../../support/people.ts'
 import {insertOfficialFromForm} from '../../support/personnel/official-form.ts'
 import {orderHeadingInput, orderLineInput} from '../../support/personnel/orders.ts'
 import {treasuryOfficeName} from '../../support/personnel/personnel-file.ts'
@@ -39,7 +39,7 @@ test('sorted lists and counts include a secret order for the governor, but not f
   const deps = await testDeps(t)
   const {id, units} = await insertExampleUnits(deps)
   const unitId = units[0]?.provinceId ?? ''
-  const {caller} = await person(deps, {roles: ['hr-head'], unitId})
+  const {caller} = await createTestPerson(deps, {roles: ['hr-head'], unitId})
   for (const [index, head] of [{number: '11'}, {number: '12', subject: 'เรื่องที่ปกปิด', secret: true}].entries()) {
     const official = await insertOfficialFromForm(deps, index + 1, id(treasuryOfficeName))
     await transact(deps, caller, async (tx) => {
@@ -53,7 +53,7 @@ test('sorted lists and counts include a secret order for the governor, but not f
     ['governor', 2],
     ['deputy-governor', 1],
   ] as const) {
-    const client = nobody.as((await person(deps, {roles: [role], unitId})).cookie)
+    const client = nobody.as((await createTestPerson(deps, {roles: [role], unitId})).cookie)
     const {totals, text} = await readArrangements(client, '/personnel/orders')
     t.deepEqual([totals, text.includes('เรื่องที่ปกปิด')], [[total], role === 'governor'], role)
   }
@@ -77,7 +77,7 @@ test('sorted lists and counts hide a secret item’s resolution and tasks from t
 })
 
 test('sorted lists and counts include only the complaints and cases that the reader works on', async (t) => {
-  const deps = await seeded(t, exampleProvince)
+  const deps = await createSeededTestDeps(t, exampleProvince)
   const nobody = await serve(t, deps)
   const head = await signedInClient(deps, nobody, 'hr-head')
   const chief = await signedInClient(deps, nobody, 'head-of-office')
@@ -104,7 +104,7 @@ test('sorted lists and counts include only the complaints and cases that the rea
 })
 
 test('for a petition handed over to HR, sorting does not reveal its hidden title and grouping does not reveal its topic', async (t) => {
-  const {officer, matter} = await centreOffice(t)
+  const {officer, matter} = await setUpDamrongthamCentre(t)
   await matter({title: 'ขอถนน', topic: 'หนี้สิน'})
   await (await matter({title: 'คนเรียกเงิน', topic: 'หนี้สิน'})).put({state: 'handed-over'})
   await matter({title: 'งบซ่อมฝาย', topic: 'หนี้สิน'})

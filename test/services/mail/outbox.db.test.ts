@@ -3,7 +3,7 @@ import {setTimeout as pause} from 'node:timers/promises'
 import test, {type ExecutionContext} from 'ava'
 import type {SMTPServerOptions} from 'smtp-server'
 import {openDatabase, transact} from '#core'
-import {markRestoring} from '#core/db/migration-lease.ts'
+import {setRestoreInProgressFlag} from '#core/db/migration-lease.ts'
 import {newId} from '#lib'
 import {restoreBackup} from '#services/backup'
 import {makeBackup} from '#services/backup/backup.ts'
@@ -14,7 +14,7 @@ import {startMailSender} from '#services/mail/send-loop.ts'
 import {depsWithDatabase, serve, testDeps} from '../../support/app.ts'
 import {emptyDatabaseUrl, onceOf} from '../../support/database.ts'
 import {tempFolder} from '../../support/folder.ts'
-import {person} from '../../support/people.ts'
+import {createTestPerson} from '../../support/people.ts'
 import {advanceClockMinutes, setConfirmedEmail, startTestMailServer} from '../../support/services/smtp.ts'
 
 const once = onceOf(test)
@@ -23,7 +23,7 @@ const day = 24 * 60
 async function office(t: ExecutionContext, options: SMTPServerOptions = {}) {
   const deps = await testDeps(t)
   const smtp = await startTestMailServer(t, deps, undefined, options)
-  const {accountId, caller, cookie} = await person(deps)
+  const {accountId, caller, cookie} = await createTestPerson(deps)
   await setConfirmedEmail(deps, accountId, 'somchai@example.go.th')
   const about = {subject: 'Letter', id: newId()}
   const usual = {to: {accountId}, subject: 'เชิญประชุม', text: 'เรียน กรรมการ', about}
@@ -150,8 +150,8 @@ test('a rejected recipient does not block other emails, and a temporarily reject
 
 test('the address is looked up at sending time, so a changed address is used and a closed account gets nothing', async (t) => {
   const {deps, smtp, accountId, queue, fates} = await office(t)
-  const closed = await person(deps)
-  const bare = await person(deps)
+  const closed = await createTestPerson(deps)
+  const bare = await createTestPerson(deps)
   await setConfirmedEmail(deps, closed.accountId, 'gone@example.go.th')
   await queue({}, {to: {accountId: closed.accountId}}, {to: {accountId: bare.accountId}})
   await setConfirmedEmail(deps, accountId, 'new@example.go.th')
@@ -221,7 +221,7 @@ once('the background sender delivers queued emails until it is stopped', async (
 once('no email is sent during a restore', async (t) => {
   const {deps, queue, fates} = await office(t)
   await queue({})
-  await markRestoring(deps.db)
+  await setRestoreInProgressFlag(deps.db)
   const stop = startMailSender(deps, 10)
   await pause(300)
   await stop()

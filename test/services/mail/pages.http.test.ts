@@ -2,7 +2,7 @@ import test, {type ExecutionContext} from 'ava'
 import {transact} from '#core'
 import {findAccountIdByEmail, type Mail, queueMail, sendDueMail} from '#services/mail'
 import {type Client, serve, testDeps} from '../../support/app.ts'
-import {person} from '../../support/people.ts'
+import {createTestPerson} from '../../support/people.ts'
 import {
   advanceClockMinutes,
   type ReceivedMail,
@@ -13,8 +13,8 @@ import {
 async function office(t: ExecutionContext, demo = false) {
   const deps = await testDeps(t, {demo})
   const nobody = await serve(t, deps)
-  const somchai = await person(deps, {name: 'สมชาย ใจดี'})
-  const administrator = await person(deps, {roles: ['administrator']})
+  const somchai = await createTestPerson(deps, {name: 'สมชาย ใจดี'})
+  const administrator = await createTestPerson(deps, {roles: ['administrator']})
   const queue = (mail: Partial<Mail> = {}) =>
     transact(deps, somchai.caller, (tx) =>
       queueMail(tx, deps, {to: {accountId: somchai.accountId}, subject: 'หัวเรื่องลับ', text: 'เนื้อความลับ', ...mail}),
@@ -52,7 +52,8 @@ test('a new email address takes effect once its owner confirms the link, and the
 
 test('an email address shared by two accounts resolves to neither account', async (t) => {
   const {deps, id} = await office(t)
-  for (const each of [id, (await person(deps)).accountId]) await setConfirmedEmail(deps, each, 'desk@example.go.th')
+  for (const each of [id, (await createTestPerson(deps)).accountId])
+    await setConfirmedEmail(deps, each, 'desk@example.go.th')
   t.is(await findAccountIdByEmail(deps.db, 'desk@example.go.th'), null)
 })
 

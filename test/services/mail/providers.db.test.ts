@@ -9,7 +9,7 @@ import {checkMailDelivery, queueMail, sendDueMail} from '#services/mail'
 import {acquireMailLease} from '#services/mail/lease.store.ts'
 import {testDeps} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
-import {person} from '../../support/people.ts'
+import {createTestPerson} from '../../support/people.ts'
 import {advanceClockMinutes, smtpErrorResponse, startTestMailServer} from '../../support/services/smtp.ts'
 
 const once = onceOf(test)
@@ -19,7 +19,7 @@ async function office(t: ExecutionContext, options: SMTPServerOptions = {}) {
   const now = deps.clock.now()
   deps.clock.now = () => now
   const smtp = await startTestMailServer(t, deps, undefined, options)
-  const {caller} = await person(deps)
+  const {caller} = await createTestPerson(deps)
   const queue = (count = 1) =>
     transact(deps, caller, async (tx) => {
       for (let at = 0; at < count; at++)

@@ -4,7 +4,7 @@ import {findAccountActor} from '#services/accounts'
 import {collectTasks} from '#services/tasks'
 import {serve} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
-import {exampleProvince, seeded} from '../../support/example.ts'
+import {createSeededTestDeps, exampleProvince} from '../../support/example.ts'
 import {signedInClient} from '../../support/people.ts'
 import {enableTestEmailNotifications, testEmailAddress} from '../../support/services/notices.ts'
 
@@ -13,7 +13,7 @@ const translate = translator('th')
 onceOf(test)(
   'each notification in the example province links only to pages that its recipient may read, and names no person or record',
   async (t) => {
-    const deps = await seeded(t, exampleProvince)
+    const deps = await createSeededTestDeps(t, exampleProvince)
     const nobody = await serve(t, deps)
     const mails = await (await enableTestEmailNotifications(t, deps, nobody.url)).morning(deps.clock.today())
     const accounts = await deps.db.selectFrom('account').selectAll().where('closedAt', 'is', null).execute()

@@ -6,11 +6,11 @@ import {defaultNoticePreferences} from '#services/notifications/notice.ts'
 import {digestJob} from '#services/notifications/planning.ts'
 import type {Task} from '#services/tasks'
 import {serve, testDeps} from '../../support/app.ts'
-import {postAccepted, readPageJson} from '../../support/audit/audit-plans.ts'
+import {postAndAssertAccepted, readPageJson} from '../../support/audit/audit-plans.ts'
 import {setUpAuditedAgency} from '../../support/audit/follow-up.ts'
 import {agendaItemInput, committeeWithMembers, postAcceptedForm} from '../../support/committee/meetings.ts'
 import {docketOffice} from '../../support/integrity/dockets.ts'
-import {person} from '../../support/people.ts'
+import {createTestPerson} from '../../support/people.ts'
 import {enableTestEmailNotifications, testEmailAddress} from '../../support/services/notices.ts'
 import {advanceClockMinutes, type ReceivedMail} from '../../support/services/smtp.ts'
 import {taskSourceForAllUsers} from '../../support/tasks.ts'
@@ -42,8 +42,8 @@ async function desk(t: ExecutionContext) {
   const deps = await testDeps(t, {
     modules: [...modules.filter((it) => !it.tasks || ['notice', 'settings'].includes(it.name)), module],
   })
-  const me = await person(deps, {roles: ['auditor', 'hr-officer', 'front-office']})
-  const bystander = await person(deps)
+  const me = await createTestPerson(deps, {roles: ['auditor', 'hr-officer', 'front-office']})
+  const bystander = await createTestPerson(deps)
   const notices = await enableTestEmailNotifications(t, deps)
   const client = (await serve(t, deps)).as(me.cookie)
   const change = (then = () => {}) =>
@@ -99,7 +99,7 @@ test('a deadline reminder is sent on the previous working day, and once more aft
 
 test('the reminder for a deadline after an office holiday is sent on the last working day before it', async (t) => {
   const {deps, work, client, morning} = await desk(t)
-  const head = client.as((await person(deps, {roles: ['hr-head']})).cookie)
+  const head = client.as((await createTestPerson(deps, {roles: ['hr-head']})).cookie)
   await head.post('/settings/holidays', {day: '22/1/2570', name: 'งานมุกดาหาร', reason: 'ประกาศจังหวัด'})
   work.tasks = [task('/t', {dueOn: '2027-01-25'})]
   await morning('2027-01-20')
@@ -175,7 +175,11 @@ test('notification preferences are saved, invalid values get field errors, and a
 test('only the audited agency is notified of a document request, with its due date and link', async (t) => {
   const {deps, auditor, contact, stranger, address: path} = await setUpAuditedAgency(t)
   const {soon} = await enableTestEmailNotifications(t, deps)
-  await postAccepted(t, auditor, `${path}/requests`, {what: 'ใบสำคัญคำลับ', askedOn: '15/1/2570', dueOn: '29/1/2570'})
+  await postAndAssertAccepted(t, auditor, `${path}/requests`, {
+    what: 'ใบสำคัญคำลับ',
+    askedOn: '15/1/2570',
+    dueOn: '29/1/2570',
+  })
   const mails = await soon()
   const [{href}] = (await readPageJson(contact, '/audits')).requests
   const [mail] = to(mails, contact)

@@ -4,11 +4,11 @@
 import test from 'ava'
 import {defaultNoticePreferences, selectItemsToNotify} from '#services/notifications/notice.ts'
 import {serve} from '../../support/app.ts'
-import {meetingCalledForToday} from '../../support/committee/meetings.ts'
+import {setUpMeetingForToday} from '../../support/committee/meetings.ts'
 import {subcommitteeOffice} from '../../support/committee/subcommittee.ts'
 import {onceOf} from '../../support/database.ts'
 import {quick} from '../../support/marks.ts'
-import {person} from '../../support/people.ts'
+import {createTestPerson} from '../../support/people.ts'
 import {enableTestEmailNotifications, testEmailAddress} from '../../support/services/notices.ts'
 
 test('the administrator does not see failed emails about a disciplinary case that is sent for signature and then to the committee', async (t) => {
@@ -53,8 +53,8 @@ for (const [kind, shown] of [
   ['ethics', 2],
 ] as const)
   test(`the administrator sees ${shown} failed invitation emails for a committee of type ${kind}`, async (t) => {
-    const {deps, secretary, meeting, members} = await meetingCalledForToday(t, {kind, there: 0, members: 3, items: []})
-    const admin = (await serve(t, deps)).as((await person(deps, {roles: ['administrator']})).cookie)
+    const {deps, secretary, meeting, members} = await setUpMeetingForToday(t, {kind, there: 0, members: 3, items: []})
+    const admin = (await serve(t, deps)).as((await createTestPerson(deps, {roles: ['administrator']})).cookie)
     const {smtp, morning} = await enableTestEmailNotifications(t, deps)
     smtp.refuse.set(testEmailAddress(members[0]?.accountId ?? ''), 550).set('outside@example.go.th', 550)
     const form = `/dispatch/Meeting/${meeting.split('/').at(-1)}/invitation`

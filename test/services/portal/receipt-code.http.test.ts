@@ -1,7 +1,7 @@
 import test from 'ava'
 import {hashReceiptCode} from '#services/portal'
 import {changeSetting} from '#services/settings'
-import {centreWithPortal} from '../../support/damrongtham/petitions.ts'
+import {setUpCentreWithPortal} from '../../support/damrongtham/petitions.ts'
 import {onceOf} from '../../support/database.ts'
 import {complaintInput} from '../../support/integrity/complaints.ts'
 import {createCookieBrowser} from '../../support/services/provider.ts'
@@ -9,7 +9,7 @@ import {createCookieBrowser} from '../../support/services/provider.ts'
 const once = onceOf(test)
 
 once('a receipt code entered on the wrong portal redirects to its own portal, if that portal is open', async (t) => {
-  const {nobody, send, bySystem} = await centreWithPortal(t)
+  const {nobody, send, bySystem} = await setUpCentreWithPortal(t)
   const matter = await send()
   const complaint = (await nobody.postJson('/report', complaintInput)).json()
   for (const [{code, reference}, typedAt, own] of [
@@ -27,7 +27,7 @@ once('a receipt code entered on the wrong portal redirects to its own portal, if
 })
 
 once('a receipt code is recognised when it is typed with the Thai keyboard layout', async (t) => {
-  const {deps, nobody, send, follow} = await centreWithPortal(t)
+  const {deps, nobody, send, follow} = await setUpCentreWithPortal(t)
   const {reference} = await send()
   const typings = {
     // The same receipt code as typed on a Thai keyboard in five ways: with no modifier key, with Shift for the letters,

@@ -4,7 +4,7 @@ import {Refusal} from '#lib'
 import {issueRegisterNumber, type RegisterNumberRequest, recordExternalDocumentNumber} from '#services/registers'
 import type {Day} from '#thai'
 import {serve, testDeps} from '../../support/app.ts'
-import {person} from '../../support/people.ts'
+import {createTestPerson} from '../../support/people.ts'
 import {insertExampleUnits} from '../../support/personnel/province.ts'
 import {submitWithReason} from '../../support/retype.ts'
 
@@ -12,8 +12,8 @@ async function house(t: ExecutionContext) {
   const deps = await testDeps(t)
   const {id, units} = await insertExampleUnits(deps)
   const provinceId = units[0]?.provinceId ?? ''
-  const hr = await person(deps, {roles: ['hr-head'], unitId: provinceId})
-  const chief = await person(deps, {roles: ['head-of-office'], unitId: id('สำนักงานจังหวัดมุกดาหาร')})
+  const hr = await createTestPerson(deps, {roles: ['hr-head'], unitId: provinceId})
+  const chief = await createTestPerson(deps, {roles: ['head-of-office'], unitId: id('สำนักงานจังหวัดมุกดาหาร')})
   const take = (on: Day, wanted: RegisterNumberRequest = {manner: 'next'}, label = 'แต่งตั้งคณะทำงาน') =>
     transact(deps, hr.caller, (tx) =>
       issueRegisterNumber(tx, deps, {provinceId, code: 'order'}, wanted, {subject: null, subjectId: null, label, on}),

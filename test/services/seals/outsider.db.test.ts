@@ -6,7 +6,7 @@ import {writeFileSync} from 'node:fs'
 import {join} from 'node:path'
 import test, {type ExecutionContext} from 'ava'
 import fc from 'fast-check'
-import {calculateLeavesRoot, serialiseMerkleLeaf} from '#services/seals/leaves.ts'
+import {calculateEventsMerkleRoot, serialiseMerkleLeaf} from '#services/seals/leaves.ts'
 import {
   formatShortTrailSeal,
   noPreviousSealHash,
@@ -25,7 +25,13 @@ const once = onceOf(test)
 const key = Buffer.alloc(32, 1)
 const since = '2027-01-15T03:00:00.000Z'
 const leaves = [{id: '01ARZ3NDEKTSV4RRFFQ69G5FAV', digest: hash('sha256', '')}]
-const content = {events: 1, sealedAt: since, since, root: calculateLeavesRoot(leaves), previous: noPreviousSealHash}
+const content = {
+  events: 1,
+  sealedAt: since,
+  since,
+  root: calculateEventsMerkleRoot(leaves),
+  previous: noPreviousSealHash,
+}
 const sealNumber = (number: number) => signSeal({field: key, index: key, file: key}, {...content, number})
 
 const utf16 = (text: string) => Buffer.from(text, 'utf16le')

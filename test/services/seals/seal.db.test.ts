@@ -4,7 +4,7 @@ import {mock} from 'node:test'
 import test from 'ava'
 import fc from 'fast-check'
 import {eventMac, hashPayload, openDatabase, serialiseEvent, transact} from '#core'
-import {markRestoring, unmarkRestoring} from '#core/db/migration-lease.ts'
+import {clearRestoreInProgressFlag, setRestoreInProgressFlag} from '#core/db/migration-lease.ts'
 import {newId} from '#lib'
 import {restoreBackup} from '#services/backup'
 import {makeBackup} from '#services/backup/backup.ts'
@@ -17,7 +17,7 @@ import {
   serialiseTrailSeal,
   verifyTrail,
 } from '#services/seals'
-import {buildSealLeaf, calculateLeavesRoot} from '#services/seals/leaves.ts'
+import {buildSealLeaf, calculateEventsMerkleRoot} from '#services/seals/leaves.ts'
 import {merkleRoot} from '#services/seals/merkle.ts'
 import {sealEventsUntil, sealLateCommittedEvents, startPeriodicSealing} from '#services/seals/seal.actions.ts'
 import {findNewestTrailSeal} from '#services/seals/seal.store.ts'
@@ -98,7 +98,7 @@ once(
     const leaves = (await db.selectFrom('event').selectAll().orderBy('id').execute()).map(buildSealLeaf)
     let previous = noPreviousSealHash
     for (const row of await db.selectFrom('trailSeal').selectAll().orderBy('number').execute()) {
-      const seal = signSeal(forger, {...row, previous, root: calculateLeavesRoot(leaves.splice(0, 5))})
+      const seal = signSeal(forger, {...row, previous, root: calculateEventsMerkleRoot(leaves.splice(0, 5))})
       await db.updateTable('trailSeal').set(seal).where('number', '=', row.number).execute()
       previous = sealHash(seal)
     }
@@ -223,9 +223,9 @@ test('after lost keys are replaced, older audit trail seals pass verification on
 test('no seal is created while a restore is in progress', async (t) => {
   const deps = await testDeps(t, {modules: []})
   await recordTestEvents(deps, 1)
-  await markRestoring(deps.db)
+  await setRestoreInProgressFlag(deps.db)
   await sealEventsUntil(deps, Date.now())
-  await unmarkRestoring(deps.db)
+  await clearRestoreInProgressFlag(deps.db)
   t.is(await findNewestTrailSeal(deps.db), undefined)
 })
 
@@ -288,7 +288,7 @@ const fixedEvent = {
   address: '::1',
   requestId: 'r',
 }
-const root = calculateLeavesRoot([
+const root = calculateEventsMerkleRoot([
   buildSealLeaf({...fixedEvent, mac: eventMac(fixedKeys, earlyId, serialiseEvent(fixedEvent))}),
 ])
 const fixed = signSeal(fixedKeys, {

@@ -4,7 +4,7 @@ import {parseSealReference} from '#services/seals'
 import {serve, testDeps} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
 import {htmlProblems} from '../../support/html.ts'
-import {person} from '../../support/people.ts'
+import {createTestPerson} from '../../support/people.ts'
 import {startTestMailServer} from '../../support/services/smtp.ts'
 import {dropTrailTriggers} from './support.ts'
 
@@ -15,7 +15,8 @@ async function office(t: ExecutionContext) {
   const deps = await testDeps(t)
   const smtp = await startTestMailServer(t, deps)
   const nobody = await serve(t, deps)
-  const as = async (who: Parameters<typeof person>[1]) => nobody.as((await person(deps, who)).cookie)
+  const as = async (who: Parameters<typeof createTestPerson>[1]) =>
+    nobody.as((await createTestPerson(deps, who)).cookie)
   async function night() {
     await scheduleJob(deps.db, {kind: 'trail.mail-seal'})
     await runJobs(deps)

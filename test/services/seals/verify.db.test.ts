@@ -3,10 +3,10 @@ import {type Deps, transact} from '#core'
 import {fixedInstantClock, newId} from '#lib'
 import {verifyTrail} from '#services/seals'
 import {testDeps} from '../../support/app.ts'
-import {person} from '../../support/people.ts'
+import {createTestPerson} from '../../support/people.ts'
 
 const recorded = async (deps: Deps, count = 3) => {
-  const {caller} = await person(deps)
+  const {caller} = await createTestPerson(deps)
   await transact(deps, caller, async (tx) => {
     for (let at = 0; at < count; at++)
       tx.record({type: 'test.mark.made', subject: 'Mark', subjectId: `${at}`, after: {at}})
@@ -76,7 +76,7 @@ test('an event whose timestamp is unreadable or later than its creation is repor
 
 test('an event is timestamped with the real time if the simulated clock is in the future, and with the simulated time if that is in the past', async (t) => {
   const deps = await testDeps(t, {modules: []})
-  const {caller} = await person(deps)
+  const {caller} = await createTestPerson(deps)
   for (const day of ['2020-01-15', '2999-01-15'])
     await transact({...deps, clock: fixedInstantClock(day, `${day}T03:00:00.000Z`)}, caller, async (tx) =>
       tx.record({type: 'test.mark.made', subject: 'Mark', subjectId: day}),
@@ -88,7 +88,7 @@ test('an event is timestamped with the real time if the simulated clock is in th
 
 test('a record without any event in the trail is reported', async (t) => {
   const deps = await testDeps(t)
-  const {accountId} = await person(deps)
+  const {accountId} = await createTestPerson(deps)
   const {problems, ok} = await verifyTrail(deps, {modules: deps.modules})
   t.false(ok)
   t.deepEqual(problems, [{event: accountId, problem: 'untold', record: 'Account'}])

@@ -2,7 +2,7 @@ import test from 'ava'
 import {runJobs} from '#services/jobs'
 import {up as indexNumbers} from '../../../migrations/0109-engagement-numbers.ts'
 import {serve} from '../../support/app.ts'
-import {exampleProvince, seeded} from '../../support/example.ts'
+import {createSeededTestDeps, exampleProvince} from '../../support/example.ts'
 import {signedInClient} from '../../support/people.ts'
 import {buildSearchUrl, searchResultUrls} from '../../support/services/search.ts'
 
@@ -26,7 +26,7 @@ const cases = [
 ] as const
 
 test('records are found by their displayed or colloquial names, and only by users who may read them', async (t) => {
-  const deps = await seeded(t, exampleProvince)
+  const deps = await createSeededTestDeps(t, exampleProvince)
   const nobody = await serve(t, deps)
   const admin = await signedInClient(deps, nobody, 'admin')
   for (const [account, kind, said, stored] of cases) {
@@ -44,7 +44,7 @@ test('records are found by their displayed or colloquial names, and only by user
 })
 
 test('an engagement that was indexed without its number can be found by its number after the upgrade', async (t) => {
-  const deps = await seeded(t, exampleProvince)
+  const deps = await createSeededTestDeps(t, exampleProvince)
   const chief = await signedInClient(deps, await serve(t, deps), 'chief-auditor')
   const count = async () => (await searchResultUrls(chief, 'งานที่ 7/2570', {kind: 'engagements'})).length
   await deps.db.updateTable('searchEntry').set({searchText: '2570'}).where('part', '=', 7).execute()
@@ -55,7 +55,7 @@ test('an engagement that was indexed without its number can be found by its numb
 })
 
 test('pages are found by their name in either language, and only those that the reader may open', async (t) => {
-  const deps = await seeded(t, exampleProvince)
+  const deps = await createSeededTestDeps(t, exampleProvince)
   const nobody = await serve(t, deps)
   const admin = await signedInClient(deps, nobody, 'admin')
   const official = await signedInClient(deps, nobody, 'official')

@@ -2,8 +2,8 @@
 import test from 'ava'
 import {setUpFindingResponses} from '../../support/answers.ts'
 import type {Client} from '../../support/app.ts'
-import {auditOffice} from '../../support/audit/audit-office.ts'
-import {postAccepted} from '../../support/audit/audit-plans.ts'
+import {setUpAuditOffice} from '../../support/audit/audit-office.ts'
+import {postAndAssertAccepted} from '../../support/audit/audit-plans.ts'
 import {setUpEmptyInstallation} from '../../support/new-office.ts'
 import {insertTestOfficial} from '../../support/personnel/officials.ts'
 import {buildSearchUrl, runSearchIndexJob, searchResultUrls} from '../../support/services/search.ts'
@@ -12,7 +12,7 @@ const treasury = 'สำนักงานคลังจังหวัดม�
 const health = 'สำนักงานสาธารณสุขจังหวัดมุกดาหาร'
 
 test('a unit is found by its name and its abbreviation, and an abbreviation also finds records that contain its full form', async (t) => {
-  const {deps, id, auditor} = await auditOffice(t)
+  const {deps, id, auditor} = await setUpAuditOffice(t)
   const firstUnit = async (q: string) => (await searchResultUrls(auditor.client, q, {kind: 'units'}))[0]
   for (const q of ['สสจ', 'สสจ.', 'ส.ส.จ.', 'สสจ.มห', 'สนง. สาธารณสุข'])
     t.is(await firstUnit(q), `/personnel/units/${id(health)}`, q)
@@ -25,7 +25,7 @@ test('a unit is found by its name and its abbreviation, and an abbreviation also
 })
 
 test('searching for a name with one wrong letter suggests the similar official, but only to users who may read that personnel file', async (t) => {
-  const {deps, id, staff} = await auditOffice(t)
+  const {deps, id, staff} = await setUpAuditOffice(t)
   const hr = (await staff('hr-head', 'ฝ่ายบุคคล')).client
   const clerk = (await staff('agency-hr-clerk', 'เจ้าหน้าที่', {unitId: id(health)})).client
   const similar = async (client: Client, q: string): Promise<string[]> =>
@@ -43,7 +43,10 @@ test('searching for a name with one wrong letter suggests the similar official, 
 
 test('a working paper is found by its title, by the auditors and not by the audited agency', async (t) => {
   const {deps, auditor, contact, address} = await setUpFindingResponses(t)
-  const paper = await postAccepted(t, auditor, `${address}/papers`, {reference: 'A-1', title: 'ตรวจนับเงินทดรอง'})
+  const paper = await postAndAssertAccepted(t, auditor, `${address}/papers`, {
+    reference: 'A-1',
+    title: 'ตรวจนับเงินทดรอง',
+  })
   for (const _ of ['loose', 'shelved']) {
     t.deepEqual(await searchResultUrls(auditor.client, 'เงินทดรอง', {kind: 'papers'}), [paper])
     t.deepEqual(await searchResultUrls(contact.client, 'เงินทดรอง', {kind: 'papers'}), [])

@@ -5,7 +5,7 @@ import {loadActorByUsername} from '#services/accounts/account/account-actor.ts'
 import {listNavEntries} from '#web'
 import {pages} from '../../../src/app/search-pages.ts'
 import {type Client, serve} from '../../support/app.ts'
-import {exampleProvince, seeded} from '../../support/example.ts'
+import {createSeededTestDeps, exampleProvince} from '../../support/example.ts'
 import {signedInClient} from '../../support/people.ts'
 import {buildSearchUrl} from '../../support/services/search.ts'
 
@@ -14,7 +14,7 @@ const pagesFound = async (client: Client, q: string): Promise<string[]> =>
 
 test('every page that is offered to a person opens for that person, and every page is offered to somebody', async (t) => {
   t.timeout(600_000)
-  const deps = await seeded(t, exampleProvince)
+  const deps = await createSeededTestDeps(t, exampleProvince)
   const nobody = await serve(t, deps)
   const accounts = await deps.db.selectFrom('account').select('accountName').where('closedAt', 'is', null).execute()
   const found = new Set<string>()
@@ -64,7 +64,7 @@ const cases = [
 ] as const
 
 test('everyday words and help keywords rank their page first, but only for users who may open it', async (t) => {
-  const deps = await seeded(t, exampleProvince)
+  const deps = await createSeededTestDeps(t, exampleProvince)
   const nobody = await serve(t, deps)
   for (const [account, q, href, other] of cases) {
     t.is((await pagesFound(await signedInClient(deps, nobody, account), q))[0], href, q)

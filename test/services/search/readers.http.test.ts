@@ -7,7 +7,7 @@ import {certificatePrintPath} from '#modules/personnel/certificate/certificate.t
 import {commissionLetterPath} from '#modules/personnel/liaison/liaison.ts'
 import {buildNormalisedSearchText} from '#thai'
 import {serve} from '../../support/app.ts'
-import {exampleProvince, seeded} from '../../support/example.ts'
+import {createSeededTestDeps, exampleProvince} from '../../support/example.ts'
 import {signedInClient} from '../../support/people.ts'
 import {runSearchIndexJob, searchResultUrls} from '../../support/services/search.ts'
 
@@ -111,7 +111,7 @@ const questionsOf = (records: Known[]) =>
 
 test('each user of the example province finds exactly the records whose pages that user can open', async (t) => {
   t.timeout(240_000)
-  const deps = await seeded(t, exampleProvince)
+  const deps = await createSeededTestDeps(t, exampleProvince)
   const {db} = deps
   const entries = () => db.selectFrom('searchEntry').select(['id', 'onDay', 'searchText']).orderBy('id').execute()
   const written = await entries()

@@ -4,9 +4,9 @@ import {findings} from '#modules/audit/follow-up/finding/finding.store.ts'
 import {queueOfficialIndexUpdates} from '#modules/personnel/official/search/index.ts'
 import {loadSearchSources} from '#services/search/sources.ts'
 import {addDays} from '#thai'
-import {auditOffice} from '../../support/audit/audit-office.ts'
+import {setUpAuditOffice} from '../../support/audit/audit-office.ts'
 import {setUpAuditInFieldwork, writeFixture} from '../../support/audit/findings.ts'
-import {centreOffice} from '../../support/damrongtham/centre.ts'
+import {setUpDamrongthamCentre} from '../../support/damrongtham/centre.ts'
 import {onBoth, onceOf} from '../../support/database.ts'
 import {insertTestOfficial} from '../../support/personnel/officials.ts'
 import {buildSearchUrl, runSearchIndexJob, searchResultUrls} from '../../support/services/search.ts'
@@ -70,7 +70,7 @@ test('the search index is updated in the record’s transaction: on change, issu
 })
 
 test('people can be found surname first or with a title, across pages, and by a former name only by users who may see it', async (t) => {
-  const {deps, id, staff, auditor} = await auditOffice(t)
+  const {deps, id, staff, auditor} = await setUpAuditOffice(t)
   const unit = id('สำนักงานคลังจังหวัดมุกดาหาร')
   const hr = await staff('hr-head', 'ฝ่ายบุคคล')
   const officialId = await insertTestOfficial(deps, unit, {firstName: 'ประยงค์', surname: 'ทองสุก'})
@@ -95,7 +95,7 @@ test('people can be found surname first or with a title, across pages, and by a 
 })
 
 test('results are ordered newest first across pages and can be limited to a date range, before and after trigram indexing', async (t) => {
-  const {deps, officer, matter} = await centreOffice(t)
+  const {deps, officer, matter} = await setUpDamrongthamCentre(t)
   const made: {address: string; day: string}[] = []
   for (let nth = 0; nth < 50; nth++) {
     if (nth === 40) await runSearchIndexJob(deps)
@@ -115,7 +115,7 @@ test('results are ordered newest first across pages and can be limited to a date
 })
 
 test('a petition is found by its number but never by the petitioner’s name, and redacted text is removed from the search index', async (t) => {
-  const {deps, head, officer, contact, matter} = await centreOffice(t)
+  const {deps, head, officer, contact, matter} = await setUpDamrongthamCentre(t)
   const {address: path, put} = await matter({what: 'นายฮฐฆฌปิดทางน้ำ'})
   await runSearchIndexJob(deps)
   t.deepEqual(
@@ -136,7 +136,7 @@ test('a petition is found by its number but never by the petitioner’s name, an
 })
 
 test('an invalid search shows all errors at their fields, and keeps the entered values', async (t) => {
-  const {auditor} = await auditOffice(t)
+  const {auditor} = await setUpAuditOffice(t)
   const wrong = buildSearchUrl('ก'.repeat(201), {kind: 'dockets', from: '31/2/2570', to: '<b>'})
   const page = await auditor.client.get(wrong)
   t.is(page.status, 422)
@@ -153,7 +153,7 @@ test('an invalid search shows all errors at their fields, and keeps the entered 
 })
 
 onceOf(test)('the search form offers only record types that the user may read', async (t) => {
-  const {deps, staff} = await auditOffice(t)
+  const {deps, staff} = await setUpAuditOffice(t)
   const {options} = (await (await staff('administrator', 'ผู้ดูแล')).client.getJson('/search')).json().form.fields.kind
   t.deepEqual(
     options.map(({value}: {value: string}) => value),

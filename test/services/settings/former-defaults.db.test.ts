@@ -5,7 +5,7 @@ import {letterPrefix, readSetting} from '#services/settings'
 import {knownSettings} from '#services/settings/setting.ts'
 import {up} from '../../../migrations/0111-former-defaults.ts'
 import {testDay, testDeps} from '../../support/app.ts'
-import {earlyFormats, openReleasedDatabase} from '../../support/released.ts'
+import {formatsBeforeMigration0145, openReleasedDatabase} from '../../support/released.ts'
 
 test('a new installation has no Mukdahan-specific defaults, and cannot number a letter until its prefix is set', async (t) => {
   const {db} = await testDeps(t)
@@ -14,7 +14,7 @@ test('a new installation has no Mukdahan-specific defaults, and cannot number a 
   await t.throwsAsync(letterPrefix(db, testDay), {message: /noLetterPrefix/})
 })
 
-for (const format of earlyFormats)
+for (const format of formatsBeforeMigration0145)
   test.serial(
     `an installation upgraded from format ${format} keeps the former defaults, except where it set its own values`,
     async (t) => {

@@ -5,11 +5,11 @@ import type {Refusal} from '#lib'
 import {holidayCalendar, settings} from '#services/settings'
 import {addHoliday, addHolidayYear, removeHoliday, restoreHoliday} from '#services/settings/holiday.actions.ts'
 import {mergeHolidayChanges, parseHolidayYear} from '#services/settings/holiday.ts'
-import {isWorkingDay, shippedCalendar, shippedHolidays} from '#thai'
+import {buildDefaultHolidayCalendar, isWorkingDay, shippedHolidays} from '#thai'
 import {depsWithDatabase, testDeps} from '../../support/app.ts'
 import {freshDatabaseUrl} from '../../support/database.ts'
 import {quick} from '../../support/marks.ts'
-import {person} from '../../support/people.ts'
+import {createTestPerson} from '../../support/people.ts'
 
 const songkran = '2027-04-13'
 const reason = 'มติคณะรัฐมนตรี'
@@ -17,14 +17,14 @@ const reason = 'มติคณะรัฐมนตรี'
 test('the holiday calendar equals the built-in calendar if the office has changed nothing', async (t) => {
   const deps = await testDeps(t, {modules: [settings]})
   const calendar = await holidayCalendar(deps.db)
-  for (const {day} of shippedHolidays()) t.is(calendar.holiday(day), shippedCalendar().holiday(day))
+  for (const {day} of shippedHolidays()) t.is(calendar.holiday(day), buildDefaultHolidayCalendar().holiday(day))
   t.true(calendar.covers(songkran))
   t.false(calendar.covers('2035-01-01'))
 })
 
 test('adding or restoring a holiday makes the date a non-working day, and removing it makes the date a working day', async (t) => {
   const deps = await testDeps(t, {modules: [settings]})
-  const {caller} = await person(deps, {roles: ['hr-head']})
+  const {caller} = await createTestPerson(deps, {roles: ['hr-head']})
   const open = async (day: string) => isWorkingDay(day, await holidayCalendar(deps.db))
   t.true(await open('2027-03-05'))
   await transact(deps, caller, (tx) => addHoliday(tx, {day: '2027-03-05', name: 'งานมุกดาหาร', reason}))
@@ -37,7 +37,7 @@ test('adding or restoring a holiday makes the date a non-working day, and removi
   await transact(deps, caller, (tx) => removeHoliday(tx, songkran, {reason, version: 0}))
   t.true(await open(songkran))
   await transact(deps, caller, (tx) => restoreHoliday(tx, songkran, {reason, version: 1}))
-  t.is((await holidayCalendar(deps.db)).holiday(songkran), shippedCalendar().holiday(songkran))
+  t.is((await holidayCalendar(deps.db)).holiday(songkran), buildDefaultHolidayCalendar().holiday(songkran))
 })
 
 test('a holiday change made by one process is immediately visible to another', async (t) => {
@@ -46,7 +46,7 @@ test('a holiday change made by one process is immediately visible to another', a
   const second = openDatabase(url)
   t.teardown(() => Promise.all([first.destroy(), second.destroy()]))
   const deps = depsWithDatabase(first, {modules: [settings]})
-  const {caller} = await person(deps, {roles: ['administrator']})
+  const {caller} = await createTestPerson(deps, {roles: ['administrator']})
   const before = await holidayCalendar(second)
   t.is(await holidayCalendar(second), before, 'kept while nothing is said')
   await transact(deps, caller, (tx) => addHoliday(tx, {day: '2027-03-05', name: 'งานมุกดาหาร', reason}))
@@ -57,7 +57,7 @@ test('a holiday change made by one process is immediately visible to another', a
 
 test('a holiday change is visible inside its transaction, and is discarded on rollback', async (t) => {
   const deps = await testDeps(t, {modules: [settings]})
-  const {caller} = await person(deps, {roles: ['administrator']})
+  const {caller} = await createTestPerson(deps, {roles: ['administrator']})
   const undone = transact(deps, caller, async (tx) => {
     await addHoliday(tx, {day: '2027-03-05', name: 'งานมุกดาหาร', reason})
     t.is((await holidayCalendar(tx.db)).holiday('2027-03-05'), 'งานมุกดาหาร')
@@ -69,7 +69,7 @@ test('a holiday change is visible inside its transaction, and is discarded on ro
 
 test('a whole year of holidays entered by the office replaces the built-in holidays of that year', async (t) => {
   const deps = await testDeps(t, {modules: [settings]})
-  const {caller} = await person(deps, {roles: ['administrator']})
+  const {caller} = await createTestPerson(deps, {roles: ['administrator']})
   const days = '1 ม.ค. 2570 วันขึ้นปีใหม่\n\n๑๓ เมษายน ๒๕๗๐ - วันสงกรานต์\n'
   t.is(await transact(deps, caller, (tx) => addHolidayYear(tx, {year: 2570, days, reason})), 2)
   const calendar = await holidayCalendar(deps.db)
@@ -108,7 +108,7 @@ quick(test)('a holiday name that is too long is rejected, not truncated', (t) =>
 
 test('a day that is a holiday already is not added again', async (t) => {
   const deps = await testDeps(t, {modules: [settings]})
-  const {caller} = await person(deps, {roles: ['administrator']})
+  const {caller} = await createTestPerson(deps, {roles: ['administrator']})
   const add = transact(deps, caller, (tx) => addHoliday(tx, {day: songkran, name: 'ก', reason}))
   const refusal = (await t.throwsAsync(add)) as Refusal
   t.is(refusal.problems[0]?.message.key, 'setting.holiday.problem.already')

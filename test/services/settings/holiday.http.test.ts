@@ -1,12 +1,12 @@
 import test from 'ava'
 import {settings} from '#services/settings'
 import {serve, testDeps} from '../../support/app.ts'
-import {person} from '../../support/people.ts'
+import {createTestPerson} from '../../support/people.ts'
 
 test('any signed-in user can view the holidays, but adding one requires a role such as head of HR', async (t) => {
   const deps = await testDeps(t, {modules: [settings]})
-  const official = await person(deps)
-  const head = await person(deps, {roles: ['hr-head']})
+  const official = await createTestPerson(deps)
+  const head = await createTestPerson(deps, {roles: ['hr-head']})
   const client = await serve(t, deps)
   const seen = (await client.as(official.cookie).getJson('/settings/holidays')).json()
   t.is(seen.year, 2570)
@@ -25,7 +25,7 @@ test('any signed-in user can view the holidays, but adding one requires a role s
 
 test('a holiday can be removed with a reason and then restored', async (t) => {
   const deps = await testDeps(t, {modules: [settings]})
-  const {cookie} = await person(deps, {roles: ['administrator']})
+  const {cookie} = await createTestPerson(deps, {roles: ['administrator']})
   const client = (await serve(t, deps)).as(cookie)
   const path = '/settings/holidays/2027-04-13'
   t.is((await client.post(`${path}/removal`, {reason: ''})).status, 422)
@@ -42,7 +42,7 @@ test('a holiday can be removed with a reason and then restored', async (t) => {
 
 test('the form for a whole year is prefilled with the current holidays, and submitting it unchanged changes no holiday', async (t) => {
   const deps = await testDeps(t, {modules: [settings]})
-  const {cookie} = await person(deps, {roles: ['hr-head']})
+  const {cookie} = await createTestPerson(deps, {roles: ['hr-head']})
   const client = (await serve(t, deps)).as(cookie)
   const before = (await client.getJson('/settings/holidays?year=2570')).json()
   const {value} = (await client.getJson('/settings/holidays/years/new?year=2570')).json().form.fields.days
@@ -57,7 +57,7 @@ test('the form for a whole year is prefilled with the current holidays, and subm
 
 test('every holiday page renders in both languages', async (t) => {
   const deps = await testDeps(t, {modules: [settings]})
-  const {cookie} = await person(deps, {roles: ['administrator']})
+  const {cookie} = await createTestPerson(deps, {roles: ['administrator']})
   const client = (await serve(t, deps)).as(cookie)
   for (const path of ['', '/new', '/years/new', '/2027-04-13', '?year=2580'])
     for (const lang of ['th', 'en']) {

@@ -1,11 +1,11 @@
 import test from 'ava'
 import {readSetting} from '#services/settings'
 import {serve, testDeps} from '../../support/app.ts'
-import {person} from '../../support/people.ts'
+import {createTestPerson} from '../../support/people.ts'
 
 test('a list setting takes one item per line, keeps their order, and applies from its start date', async (t) => {
   const deps = await testDeps(t)
-  const admin = await person(deps, {roles: ['administrator']})
+  const admin = await createTestPerson(deps, {roles: ['administrator']})
   const client = (await serve(t, deps)).as(admin.cookie)
   t.deepEqual(await readSetting(deps.db, 'audit.severities', '2027-01-15'), ['ร้ายแรง', 'สูง', 'ปานกลาง', 'ต่ำ'])
   const fields = {value: 'วิกฤต\r\n สูง \n\nต่ำ\nสูง', from: '1/2/2570', to: '', reason: 'ตามคู่มือใหม่', version: '0'}

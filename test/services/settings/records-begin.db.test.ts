@@ -1,10 +1,10 @@
 import test from 'ava'
 import fc from 'fast-check'
-import {inferRecordsStart} from '#services/settings/records-begin.ts'
+import {inferRecordKeepingStartDate} from '#services/settings/records-begin.ts'
 import {addDays} from '#thai'
 import {serve, testDeps} from '../../support/app.ts'
 import {quick} from '../../support/marks.ts'
-import {person, signedInClient} from '../../support/people.ts'
+import {createTestPerson, signedInClient} from '../../support/people.ts'
 import {seedTestUnits} from '../../support/personnel/units.ts'
 import {openReleasedDatabase, upgradeTestDatabase} from '../../support/released.ts'
 import {readGeneratedReportLines, setRecordsBeginDate} from '../../support/services/live.ts'
@@ -12,11 +12,13 @@ import {readGeneratedReportLines, setRecordsBeginDate} from '../../support/servi
 quick(test)(
   'the inferred start of record-keeping is the month of the oldest record, ignoring an outlier more than a year older than the next record',
   (t) => {
-    t.is(inferRecordsStart([]), null)
-    t.is(inferRecordsStart(['2026-11-20']), '2026-11-01')
-    t.is(inferRecordsStart(['2026-12-05', '2016-01-15', '2026-03-31']), '2026-03-01')
+    t.is(inferRecordKeepingStartDate([]), null)
+    t.is(inferRecordKeepingStartDate(['2026-11-20']), '2026-11-01')
+    t.is(inferRecordKeepingStartDate(['2026-12-05', '2016-01-15', '2026-03-31']), '2026-03-01')
     const days = fc.array(fc.nat(4000), {minLength: 1}).map((all) => all.map((after) => addDays('2016-01-01', after)))
-    fc.assert(fc.property(days, (all) => all.some((day) => `${day.slice(0, 8)}01` === inferRecordsStart(all))))
+    fc.assert(
+      fc.property(days, (all) => all.some((day) => `${day.slice(0, 8)}01` === inferRecordKeepingStartDate(all))),
+    )
   },
 )
 
@@ -25,7 +27,7 @@ test.serial(
   async (t) => {
     const deps = await testDeps(t)
     const province = (await seedTestUnits(deps)).units.find(({kind}) => kind === 'province')?.id ?? ''
-    const admin = (await serve(t, deps)).as((await person(deps, {roles: ['administrator']})).cookie)
+    const admin = (await serve(t, deps)).as((await createTestPerson(deps, {roles: ['administrator']})).cookie)
     const pages = {complaints: 'complaint-statistics', gifts: 'gift-report', privacy: 'privacy-report'}
     for (const [records, page] of Object.entries(pages)) {
       const lines = async (year: number) => (await readGeneratedReportLines({deps, province}, page, year)) ?? []

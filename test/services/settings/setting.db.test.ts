@@ -5,7 +5,7 @@ import {Refusal} from '#lib'
 import {changeSetting, readSetting, settings} from '#services/settings'
 import type {SettingChange} from '#services/settings/setting.fields.ts'
 import {testDeps} from '../../support/app.ts'
-import {person} from '../../support/people.ts'
+import {createTestPerson} from '../../support/people.ts'
 
 const key = 'files.megabytes'
 const change = (more: Partial<SettingChange>): SettingChange => ({
@@ -24,7 +24,7 @@ test('a setting that was never changed has its default value', async (t) => {
 
 test('a setting’s new value applies only from its start date to its end date, and other dates keep their values', async (t) => {
   const deps = await testDeps(t, {modules: [settings], today: '2027-01-15'})
-  const {caller} = await person(deps, {roles: ['administrator']})
+  const {caller} = await createTestPerson(deps, {roles: ['administrator']})
   const say = (more: Partial<SettingChange>) => transact(deps, caller, (tx) => changeSetting(tx, key, change(more)))
   const on = (day: string) => readSetting(deps.db, key, day)
   await say({value: 10, from: '2027-02-01'})
@@ -44,7 +44,7 @@ test('a setting’s new value applies only from its start date to its end date, 
 
 test('the database rejects updates and deletions of a setting’s history', async (t) => {
   const deps = await testDeps(t, {modules: [settings]})
-  const {caller} = await person(deps, {roles: ['administrator']})
+  const {caller} = await createTestPerson(deps, {roles: ['administrator']})
   await transact(deps, caller, (tx) => changeSetting(tx, key, change({})))
   await t.throwsAsync(deps.db.updateTable('setting').set({value: '1'}).execute(), {message: /append-only/})
   await t.throwsAsync(deps.db.deleteFrom('setting').execute(), {message: /append-only/})
@@ -58,7 +58,7 @@ test('the example province’s settings include its office name', async (t) => {
 
 test('a setting change is rejected if it starts in the past or ends before it starts', async (t) => {
   const deps = await testDeps(t, {modules: [settings], today: '2027-01-15'})
-  const {caller} = await person(deps, {roles: ['administrator']})
+  const {caller} = await createTestPerson(deps, {roles: ['administrator']})
   const problem = async (more: Partial<SettingChange>) => {
     const error = await t.throwsAsync(transact(deps, caller, (tx) => changeSetting(tx, key, change(more))))
     return (error as Refusal).problems[0]?.message.key
@@ -69,7 +69,7 @@ test('a setting change is rejected if it starts in the past or ends before it st
 
 test('of two concurrent changes to one setting, the second gets a conflict', async (t) => {
   const deps = await testDeps(t, {modules: [settings]})
-  const {caller} = await person(deps, {roles: ['administrator']})
+  const {caller} = await createTestPerson(deps, {roles: ['administrator']})
   const both = await Promise.allSettled(
     [10, 20].map((value) => transact(deps, caller, (tx) => changeSetting(tx, key, change({value})))),
   )
@@ -81,7 +81,7 @@ test('of two concurrent changes to one setting, the second gets a conflict', asy
 
 test('only the administrator changes settings', async (t) => {
   const deps = await testDeps(t, {modules: [settings]})
-  const {caller} = await person(deps, {roles: ['hr-head']})
+  const {caller} = await createTestPerson(deps, {roles: ['hr-head']})
   const error = await t.throwsAsync(transact(deps, caller, (tx) => changeSetting(tx, key, change({}))))
   t.is((error as Refusal).kind, 'forbidden')
 })

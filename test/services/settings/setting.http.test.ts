@@ -1,11 +1,11 @@
 import test from 'ava'
 import {settings} from '#services/settings'
 import {serve, testDeps} from '../../support/app.ts'
-import {person} from '../../support/people.ts'
+import {createTestPerson} from '../../support/people.ts'
 
 test('the administrator changes a setting with a reason, and the page says since when, by whom and why', async (t) => {
   const deps = await testDeps(t, {modules: [settings]})
-  const {cookie} = await person(deps, {roles: ['administrator'], name: 'นางสาวมุกดา ดูแลระบบ'})
+  const {cookie} = await createTestPerson(deps, {roles: ['administrator'], name: 'นางสาวมุกดา ดูแลระบบ'})
   const client = (await serve(t, deps)).as(cookie)
   const sent = await client.post('/settings/files.megabytes', {value: '๑๐', reason: 'เครือข่ายช้า'})
   t.is(sent.status, 303)
@@ -28,7 +28,7 @@ test('the administrator changes a setting with a reason, and the page says since
 test('settings are grouped, and can be searched by name in either language, by key and by value', async (t) => {
   const deps = await testDeps(t, {modules: [settings]})
   const nobody = await serve(t, deps)
-  const client = nobody.as((await person(deps, {roles: ['administrator']})).cookie)
+  const client = nobody.as((await createTestPerson(deps, {roles: ['administrator']})).cookie)
   const keysOf = (items: {key: string}[]) => items.map(({key}) => key)
   const all = (await client.getJson('/settings')).json()
   t.deepEqual(all.groups.flatMap(({items}: {items: []}) => keysOf(items)).sort(), keysOf(all.items).sort())
@@ -46,13 +46,13 @@ test('settings are grouped, and can be searched by name in either language, by k
     t.is(/<details class="card setting-group" id="\w+" open>/.test(text), keys.length > 0, q)
     t.false(text.includes('<b>'))
   }
-  const official = nobody.as((await person(deps, {roles: []})).cookie)
+  const official = nobody.as((await createTestPerson(deps, {roles: []})).cookie)
   t.is((await official.get('/settings?q=files')).status, 403)
 })
 
 test('an invalid setting form keeps the entered values and reports all errors together', async (t) => {
   const deps = await testDeps(t, {modules: [settings]})
-  const {cookie} = await person(deps, {roles: ['administrator']})
+  const {cookie} = await createTestPerson(deps, {roles: ['administrator']})
   const client = (await serve(t, deps)).as(cookie)
   const page = await client.post('/settings/files.megabytes', {value: '6000', from: '1/2/69', reason: ''})
   t.is(page.status, 422)
@@ -63,7 +63,7 @@ test('an invalid setting form keeps the entered values and reports all errors to
 
 test('saving a setting that someone else has changed returns a conflict and keeps the entered value', async (t) => {
   const deps = await testDeps(t, {modules: [settings]})
-  const {cookie} = await person(deps, {roles: ['administrator']})
+  const {cookie} = await createTestPerson(deps, {roles: ['administrator']})
   const client = (await serve(t, deps)).as(cookie)
   await client.post('/settings/files.megabytes', {value: '10', reason: 'ก'})
   const second = await client.post('/settings/files.megabytes', {value: '33', reason: 'ข'})
@@ -74,8 +74,8 @@ test('saving a setting that someone else has changed returns a conflict and keep
 
 test('only the administrator can open or change settings, and an unknown setting returns 404', async (t) => {
   const deps = await testDeps(t, {modules: [settings]})
-  const head = await person(deps, {roles: ['hr-head']})
-  const administrator = await person(deps, {roles: ['administrator']})
+  const head = await createTestPerson(deps, {roles: ['hr-head']})
+  const administrator = await createTestPerson(deps, {roles: ['administrator']})
   const client = await serve(t, deps)
   t.is((await client.as(head.cookie).get('/settings')).status, 403)
   t.is((await client.as(head.cookie).post('/settings/files.megabytes', {value: '1', reason: 'x'})).status, 403)

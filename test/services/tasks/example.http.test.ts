@@ -7,11 +7,11 @@ import {addDays} from '#thai'
 import {findNavEntry, listNavEntries} from '#web'
 import {serve} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
-import {exampleProvince, seeded} from '../../support/example.ts'
+import {createSeededTestDeps, exampleProvince} from '../../support/example.ts'
 import {signedInClient} from '../../support/people.ts'
 
 async function exampleAccounts(t: ExecutionContext) {
-  const deps = await seeded(t, exampleProvince)
+  const deps = await createSeededTestDeps(t, exampleProvince)
   const today = deps.clock.today()
   const accounts = await deps.db.selectFrom('account').selectAll().where('closedAt', 'is', null).execute()
   const people = await Array.fromAsync(accounts, async (account) => {

@@ -4,7 +4,7 @@ import {buildAccountActor} from '#services/accounts'
 import {collectTasks, type Task} from '#services/tasks'
 import {serve} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
-import {exampleProvince, seeded} from '../../support/example.ts'
+import {createSeededTestDeps, exampleProvince} from '../../support/example.ts'
 import {unescapeTemplateHtml} from '../../support/html.ts'
 import {clientForAccountId} from '../../support/people.ts'
 
@@ -42,7 +42,7 @@ function faultOf({label, href, count, about}: Task, html: string): string | null
 
 for (const today of ['2027-10-01', '2027-10-05', '2028-10-05'])
   onceOf(test)(`on ${today}, every task of every user links to a page that shows that task`, async (t) => {
-    const deps = await seeded(t, exampleProvince, {today})
+    const deps = await createSeededTestDeps(t, exampleProvince, {today})
     await runComplianceCheck(deps, {full: true})
     const nobody = await serve(t, deps)
     const faults: string[] = []

@@ -1,5 +1,5 @@
-import type {Duty, Post} from '../model/records.ts'
-import type {Office} from '../office.ts'
+import type {Duty, SimulatedStaffPosition} from '../model/records.ts'
+import type {SimulatedOffice} from '../office.ts'
 
 /**
  * Compares `found` with `expected` and counts the comparison in the category `what`. A mismatch is reported with the
@@ -17,7 +17,7 @@ export type SimulationCheck<What extends string = string> = {
   /** The check's categories of comparison. A run fails if it makes no comparison in one of them. */
   compares: What[]
   /** Returns the function that runs the check each month. That function may keep state from earlier months. */
-  begin(office: Office, compare: CompareValues<NoInfer<What>>): () => Promise<void>
+  begin(office: SimulatedOffice, compare: CompareValues<NoInfer<What>>): () => Promise<void>
 }
 
 export const defineSimulationCheck = <What extends string>(check: SimulationCheck<What>): SimulationCheck => check
@@ -37,7 +37,7 @@ export type RuleResultItem = {
  * all rules. The position is the duty's `reader` if set, and otherwise the chief auditor for audit rules and HR for all
  * other rules.
  */
-export const findPostThatSeesDutyResults = ({rule, reader}: Duty): Post =>
+export const getDutyResultViewerPosition = ({rule, reader}: Duty): SimulatedStaffPosition =>
   reader ?? (/^(comptroller-general|internal-auditors)/.test(rule) ? 'chiefAuditor' : 'hr')
 
 /**

@@ -3,26 +3,26 @@
 import {parseSealReference, sealTrail, serialiseTrailSeal, verifyTrail} from '#services/seals'
 import {addDays} from '../model/days.ts'
 import {expandFollowUpRounds, isDutyBreached} from '../model/law.ts'
-import type {Post} from '../model/records.ts'
-import type {Office} from '../office.ts'
-import {type CompareValues, defineSimulationCheck, findPostThatSeesDutyResults, type RuleResultItem} from './check.ts'
+import type {SimulatedStaffPosition} from '../model/records.ts'
+import type {SimulatedOffice} from '../office.ts'
+import {type CompareValues, defineSimulationCheck, getDutyResultViewerPosition, type RuleResultItem} from './check.ts'
 
-const readersOfDuties = ({model}: Office) => new Set(model.duties.map(findPostThatSeesDutyResults))
+const readersOfDuties = ({model}: SimulatedOffice) => new Set(model.duties.map(getDutyResultViewerPosition))
 
 /**
  * Groups the simulation's expected duties by compliance rule, optionally keeping only those that one staff position can
  * see. The filter is needed because one rule can cover records of different users, such as HR's complaints and the
  * Damrongtham centre's petitions.
  */
-const dutiesByRule = ({model, today}: Office, reader?: Post) =>
+const dutiesByRule = ({model, today}: SimulatedOffice, reader?: SimulatedStaffPosition) =>
   Map.groupBy(
     model.duties
-      .filter((duty) => !reader || findPostThatSeesDutyResults(duty) === reader)
+      .filter((duty) => !reader || getDutyResultViewerPosition(duty) === reader)
       .flatMap((duty) => expandFollowUpRounds(duty, today)),
     ({rule}) => rule,
   )
 
-async function forecasts(office: Office, compare: CompareValues<'forecasts'>) {
+async function forecasts(office: SimulatedOffice, compare: CompareValues<'forecasts'>) {
   const {today} = office
   for (const reader of readersOfDuties(office)) {
     const items = await office.items<{rule: string; breachedOn: string}>(reader, '/compliance/forecast')
@@ -36,7 +36,7 @@ async function forecasts(office: Office, compare: CompareValues<'forecasts'>) {
   }
 }
 
-async function breaches(office: Office, compare: CompareValues<'rules'>) {
+async function breaches(office: SimulatedOffice, compare: CompareValues<'rules'>) {
   const {today} = office
   for (const reader of readersOfDuties(office)) {
     const results = await office.items<RuleResultItem>(reader, '/compliance/results?outcome=breached')
@@ -58,7 +58,7 @@ async function breaches(office: Office, compare: CompareValues<'rules'>) {
  * Reports every breach of a rule for which the model has no duty. Reads the table directly, because no user sees all
  * results.
  */
-async function otherBreaches(office: Office, compare: CompareValues<'other breaches'>) {
+async function otherBreaches(office: SimulatedOffice, compare: CompareValues<'other breaches'>) {
   const byRule = dutiesByRule(office)
   const rows = await office.db
     .selectFrom('ruleResult')

@@ -1,11 +1,11 @@
 // Checks that all unfinished work appears on the Today page or a list of a current post holder, with a working link.
 import {unescapeTemplateHtml} from '../../support/html.ts'
-import type {Post} from '../model/records.ts'
-import {extractComparableText, type Office} from '../office.ts'
+import type {SimulatedStaffPosition} from '../model/records.ts'
+import {extractComparableText, type SimulatedOffice} from '../office.ts'
 import {defineSimulationCheck} from './check.ts'
 
 /** Returns the links in a page's HTML. The JSON is not used, because it may contain data that no template shows. */
-async function linksOn(office: Office, post: Post, path: string): Promise<string[]> {
+async function linksOn(office: SimulatedOffice, post: SimulatedStaffPosition, path: string): Promise<string[]> {
   const {text} = await (await office.client(post)).get(path)
   const main = text.slice(text.indexOf('<main'), text.indexOf('</main>'))
   return [...main.matchAll(/<a [^>]*href="(\/[^"]*)"/g)].map(([, href = '']) => unescapeTemplateHtml(href))
@@ -21,7 +21,7 @@ export const unfinishedWorkVisibilityCheck = defineSimulationCheck({
       // A link is followed when it is new to its reader, and again in each new fiscal year.
       if (office.today.endsWith('10-01')) followed.clear()
       const pages = new Map<string, Promise<string[]>>()
-      const links = (post: Post, path: string) =>
+      const links = (post: SimulatedStaffPosition, path: string) =>
         pages.getOrInsertComputed(`${post} ${path}`, () => linksOn(office, post, path))
       for (const [post, {name}] of holders)
         for (const href of await links(post, '/')) {

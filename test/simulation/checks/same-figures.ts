@@ -3,12 +3,12 @@
 import {readAuditFigures} from '../../support/audit/audit-figures.ts'
 import {readComplianceFigures} from '../../support/compliance/compliance-figures.ts'
 import {addDays, type Day, fiscalYearOf} from '../model/days.ts'
-import {type Office, simulationStartDay} from '../office.ts'
+import {type SimulatedOffice, simulationStartDay} from '../office.ts'
 import {defineSimulationCheck} from './check.ts'
 
 const monthsToReread = [1, 7, 25, 97]
 
-async function knownOn(office: Office, day: Day): Promise<number[]> {
+async function knownOn(office: SimulatedOffice, day: Day): Promise<number[]> {
   const {tallies} = await office.read('observer', `/compliance/look-back?day=${day}&view=known-then`)
   return tallies[0].counts.map(({count}: {count: number}) => count)
 }

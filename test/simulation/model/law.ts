@@ -21,10 +21,10 @@ export const countLeaveDaysInYear = (person: Pick<Person, 'leaves'>, kind: Leave
  */
 export function calculateCarriedVacationDays(person: Person, year: number): number {
   const maxDays = addMonths(person.enteredOn, 120) <= dayInFiscalYear(year, '10-01') ? 30 : 20
-  return Math.min(maxDays - 10, person.vacationBrought.get(year) ?? vacationLeft(person, year - 1))
+  return Math.min(maxDays - 10, person.vacationBrought.get(year) ?? countRemainingVacationDays(person, year - 1))
 }
 
-export const vacationLeft = (person: Person, year: number): number =>
+export const countRemainingVacationDays = (person: Person, year: number): number =>
   10 + calculateCarriedVacationDays(person, year) - countLeaveDaysInYear(person, 'vacation', year)
 
 /**

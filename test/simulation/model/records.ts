@@ -37,10 +37,12 @@ export const posts = {
   senior: post(null, 'treasury', 'นักวิชาการคลัง', 'ชำนาญการพิเศษ'),
   engineer: post(null, 'energy', 'วิศวกร', 'ปฏิบัติการ'),
 }
-export type Post = keyof typeof posts
+export type SimulatedStaffPosition = keyof typeof posts
 
 /** Additional roles by post, because one person has several roles in a small office. */
-export const extraRolesByPost: Partial<Record<Post, string[]>> = {secretary: ['control-secretary', 'privacy-officer']}
+export const extraRolesByPost: Partial<Record<SimulatedStaffPosition, string[]>> = {
+  secretary: ['control-secretary', 'privacy-officer'],
+}
 
 export type Leave = {kind: 'vacation' | 'sick' | 'personal'; from: Day; to: Day; endsAtNoon?: boolean}
 
@@ -48,7 +50,7 @@ export type Leave = {kind: 'vacation' | 'sick' | 'personal'; from: Day; to: Day;
 type PayStep = {from: Day} & ({baht: number} | {rate: number})
 
 export type Person = {
-  post: Post
+  post: SimulatedStaffPosition
   /** The full name without a title. */
   name: string
   officialId: string
@@ -94,7 +96,7 @@ export type Complaint = {category: string; receivedOn: Day; finishedOn?: Day}
 
 export type FiledDocument = {
   href: string
-  reader: Post
+  reader: SimulatedStaffPosition
   says: string[]
   /**
    * The people whose names must not appear in the document, because they had left the office before it was issued.
@@ -106,7 +108,7 @@ export type FiledDocument = {
 }
 
 /** Unfinished work. It must appear on its owners' Today page, or on the page `list` if that is given. */
-export type UnfinishedWork = {title: string; list?: string; owners(): Post[]}
+export type UnfinishedWork = {title: string; list?: string; owners(): SimulatedStaffPosition[]}
 
 export type Duty = {
   rule: string
@@ -123,7 +125,7 @@ export type Duty = {
    */
   hasMissedOtherLimit?: boolean
   /** The post whose holder can see the rule's results. */
-  reader?: Post
+  reader?: SimulatedStaffPosition
   wasForecast?: true
   /**
    * Set if the duty can arise and fall due between two monthly checks, so that it need not have appeared in the
@@ -135,7 +137,7 @@ export type Duty = {
 export class OfficeModel {
   people: Person[] = []
   employees: Employee[] = []
-  holders = new Map<Post, Person>()
+  holders = new Map<SimulatedStaffPosition, Person>()
   isMerged = false
   /** The people who were notified of an appraisal result, by the appraisal's fiscal year. */
   appraised = new Map<number, Set<Person | Employee>>()
@@ -153,9 +155,9 @@ export class OfficeModel {
   /** The year-end scores of performance agreements, keyed by the agreement's URL. */
   scores = new Map<string, {year: number; score: number}>()
   /** Pages that a person may open only while holding the given post. */
-  pagesOfPost: {post: Post; href: string}[] = []
+  pagesOfPost: {post: SimulatedStaffPosition; href: string}[] = []
 
-  holder(post: Post): Person {
+  holder(post: SimulatedStaffPosition): Person {
     const person = this.holders.get(post)
     if (!person) throw new Error(`nobody is ${post}`)
     return person
@@ -168,7 +170,7 @@ export class OfficeModel {
   /** Returns the agency that now does the work of `agency`: itself, or the treasury after the merger. */
   successorOf = (agency: Agency): Agency => (this.isMerged ? 'treasury' : agency)
 
-  headOf = (agency: Agency): Post => `${this.successorOf(agency)}Head`
+  headOf = (agency: Agency): SimulatedStaffPosition => `${this.successorOf(agency)}Head`
 
   /** Removes a duty from the model. Use this when Mukda keeps no rule result for the duty. */
   release(duty: Duty | undefined): void {

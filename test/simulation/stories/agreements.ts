@@ -4,9 +4,9 @@ import type {StoryRandom} from '../dice.ts'
 import {dayInFiscalYear} from '../model/days.ts'
 import {modelDutyBuilders} from '../model/law.ts'
 import {type Agency, units} from '../model/records.ts'
-import {firstYear, type Office, type Story} from '../office.ts'
+import {firstYear, type SimulatedOffice, type Story} from '../office.ts'
 
-async function draft(office: Office, year: number): Promise<Map<Agency, string>> {
+async function draft(office: SimulatedOffice, year: number): Promise<Map<Agency, string>> {
   if (year === firstYear)
     for (const unitId of [office.unitIds.treasury, office.unitIds.energy]) {
       const path = await office.post('hr', '/agreements', {kind: 'governor.agency', fiscalYear: String(year), unitId})
@@ -21,7 +21,7 @@ async function draft(office: Office, year: number): Promise<Map<Agency, string>>
   return new Map(drafts.map(({name, href}) => [name === units.treasury ? 'treasury' : 'energy', href]))
 }
 
-async function sign(office: Office, agency: Agency, path: string) {
+async function sign(office: SimulatedOffice, agency: Agency, path: string) {
   const {model} = office
   const parties = [model.headOf(agency), 'governor'] as const
   const request = await office.fill('hr', `${path}/proposal`)
@@ -38,7 +38,7 @@ async function sign(office: Office, agency: Agency, path: string) {
  * Enters and submits an agency's results.
  * @returns The expected score: the levels reached, weighted 40, 35.5 and 24.5.
  */
-async function report(office: Office, dice: StoryRandom, agency: Agency, path: string): Promise<number> {
+async function report(office: SimulatedOffice, dice: StoryRandom, agency: Agency, path: string): Promise<number> {
   const sender = office.model.successorOf(agency) === agency ? office.model.headOf(agency) : 'hr'
   const [percent, days] = [dice.between(70, 90), dice.between(1, 5)]
   const {rows} = await office.read(sender, `${path}/results`)

@@ -3,7 +3,7 @@ import type {Story} from '../office.ts'
 import {agreementsStory} from './agreements.ts'
 import {auditStory} from './audit.ts'
 import {auditorDutiesStory, charterAndIndependenceStory} from './audit-unit.ts'
-import {centreStory} from './centre.ts'
+import {complaintCentreStory} from './centre.ts'
 import {complaintStory} from './complaint.ts'
 import {internalControlStory} from './control.ts'
 import {decorationsStory} from './decorations.ts'
@@ -61,7 +61,7 @@ export const stories: Record<string, Entry> = {
   agreements: {story: agreementsStory},
   ethics: {story: ethicsStory},
   pmqa: {story: pmqaStory},
-  centre: {story: centreStory, spansYears: true},
+  centre: {story: complaintCentreStory, spansYears: true},
   complaint: {story: complaintStory},
   control: {story: internalControlStory, spansYears: true},
   'risk plan': {story: riskPlanStory, spansYears: true},

@@ -6,8 +6,8 @@ import type {StoryRandom} from '../dice.ts'
 import {addDays, addMonths, type Day, fiscalYearOf} from '../model/days.ts'
 import {isSalarySetByProvince, modelDutyBuilders} from '../model/law.ts'
 import {isServingOn, type Person} from '../model/records.ts'
-import {buildCsvUpload, listOptionValues, type Office, type StorySteps, workDayAfter} from '../office.ts'
-import {findPostThatEditsPersonnelFile} from './staff.ts'
+import {buildCsvUpload, listOptionValues, type SimulatedOffice, type StorySteps, workDayAfter} from '../office.ts'
+import {getPersonnelFileEditorPost} from './staff.ts'
 
 export type ScoresByPerson = Map<Person, number>
 
@@ -15,7 +15,11 @@ export type ScoresByPerson = Map<Person, number>
  * Draws random appraisal scores for the officials in the province's salary round who were serving on 1 March or 1
  * September.
  */
-export function generateAppraisalScores({model}: Office, dice: StoryRandom, increaseFrom: Day): ScoresByPerson {
+export function generateAppraisalScores(
+  {model}: SimulatedOffice,
+  dice: StoryRandom,
+  increaseFrom: Day,
+): ScoresByPerson {
   const people = model.people.filter(
     (person) => isSalarySetByProvince(person) && isServingOn(person, addMonths(increaseFrom, -1)),
   )
@@ -23,14 +27,14 @@ export function generateAppraisalScores({model}: Office, dice: StoryRandom, incr
 }
 
 export const buildScoreUploads = (scores: ScoresByPerson) =>
-  [...Map.groupBy(scores, ([person]) => findPostThatEditsPersonnelFile(person))].map(([clerk, rows]) => ({
+  [...Map.groupBy(scores, ([person]) => getPersonnelFileEditorPost(person))].map(([clerk, rows]) => ({
     clerk,
     file: buildCsvUpload(['ชื่อ-สกุล,คะแนนรวม', ...rows.map(([{name}, score]) => `${name},${score}`)]),
   }))
 
-const announcementNumber = (office: Office) => `${office.nextNumber()}/${office.typedToday.slice(-4)}`
+const announcementNumber = (office: SimulatedOffice) => `${office.nextNumber()}/${office.typedToday.slice(-4)}`
 
-async function announce(office: Office, startsOn: Day): Promise<string> {
+async function announce(office: SimulatedOffice, startsOn: Day): Promise<string> {
   const fiscalYear = String(fiscalYearOf(startsOn))
   const isFirst = startsOn.endsWith('10-01')
   if (isFirst) await office.post('hr', '/appraisal/rounds', {fiscalYear, unitId: office.unitIds.province})
@@ -42,7 +46,7 @@ async function announce(office: Office, startsOn: Day): Promise<string> {
  * Has the round's criteria signed and published, and creates everyone's appraisal form.
  * @returns The round's path.
  */
-export async function announceRound(office: Office, round: string, fiscalYear: string): Promise<string> {
+export async function announceRound(office: SimulatedOffice, round: string, fiscalYear: string): Promise<string> {
   await office.sign('governor', await office.propose('hr', round))
   await office.fill('hr', `${round}/announcement`, {
     announcedOn: office.typedToday,
@@ -54,7 +58,7 @@ export async function announceRound(office: Office, round: string, fiscalYear: s
   return round
 }
 
-async function formOf({db}: Office, round: string, {officialId}: Person) {
+async function formOf({db}: SimulatedOffice, round: string, {officialId}: Person) {
   const rows = await db
     .selectFrom('appraisalShare')
     .innerJoin('appraisal', 'appraisal.id', 'appraisalId')
@@ -67,7 +71,7 @@ async function formOf({db}: Office, round: string, {officialId}: Person) {
 }
 
 export async function* playAppraisalRound(
-  office: Office,
+  office: SimulatedOffice,
   dice: StoryRandom,
   increaseFrom: Day,
 ): StorySteps<ScoresByPerson> {

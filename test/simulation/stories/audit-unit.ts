@@ -3,7 +3,7 @@ import type {StoryRandom} from '../dice.ts'
 import {buildDutyDueAtYearEnd, buildDutyDueOnAnniversary, trackYearlyDuty} from '../model/audit-unit.ts'
 import {type Day, dayInFiscalYear} from '../model/days.ts'
 import type {Person} from '../model/records.ts'
-import {firstYear, type Office, type Story} from '../office.ts'
+import {firstYear, type SimulatedOffice, type Story} from '../office.ts'
 
 const trainingGoalHours = 40
 
@@ -41,13 +41,13 @@ export const charterAndIndependenceStory: Story = async function* (office, dice)
   }
 }
 
-const acknowledgeEthics = (office: Office, auditor: Person, year: number) =>
+const acknowledgeEthics = (office: SimulatedOffice, auditor: Person, year: number) =>
   office.fill(auditor, `/audit/auditors/${auditor.officialId}/acknowledgement`, {
     acknowledgedOn: office.typedToday,
     fiscalYear: String(year),
   })
 
-const recordTraining = (office: Office, {officialId}: Person, year: number, hours: number) =>
+const recordTraining = (office: SimulatedOffice, {officialId}: Person, year: number, hours: number) =>
   office.post('chiefAuditor', `/audit/auditors/${officialId}/trainings`, {
     topic: 'การตรวจสอบพัสดุ',
     heldOn: office.typedToday,

@@ -10,7 +10,14 @@ import type {StoryRandom} from '../dice.ts'
 import {addDays, addMonths, type Day, dayInFiscalYear, formatPrintedDay, formatTypedDay} from '../model/days.ts'
 import {modelDutyBuilders} from '../model/law.ts'
 import {type Agency, isServingSince, type Person} from '../model/records.ts'
-import {type Fields, listOptionValues, type Office, type Story, type StorySteps, workDayAfter} from '../office.ts'
+import {
+  type Fields,
+  listOptionValues,
+  type SimulatedOffice,
+  type Story,
+  type StorySteps,
+  workDayAfter,
+} from '../office.ts'
 import {listUnstartedAudits, plannedAuditTopics} from './plan.ts'
 
 /** A running audit. `people` lists everyone who has taken part, and may therefore be named in its report. */
@@ -18,7 +25,7 @@ type Audit = {path: string; title: string; agency: Agency; people: Set<Person>}
 type Finding = {id: string; baht: number; dueOn: Day}
 
 /** Moves the audit engagement to its next status, using the action that the engagement's page offers. */
-async function advance(office: Office, {path}: Audit, fields: Fields = {}) {
+async function advance(office: SimulatedOffice, {path}: Audit, fields: Fields = {}) {
   const {gate} = await office.read('chiefAuditor', path)
   assert(gate.go && gate.blocks.length === 0, `${gate.title}: ${JSON.stringify(gate.blocks)}`)
   await office.fill('chiefAuditor', gate.go.href, {onDay: office.typedToday, ...fields})
@@ -27,7 +34,7 @@ async function advance(office: Office, {path}: Audit, fields: Fields = {}) {
 /**
  * Adds the current auditors to the team, unless a handover has already done so. Auditors who have left are not removed.
  */
-async function staff(office: Office, {path, people}: Audit) {
+async function staff(office: SimulatedOffice, {path, people}: Audit) {
   for (const post of ['chiefAuditor', 'auditor'] as const) {
     const person = office.model.holder(post)
     people.add(person)
@@ -46,12 +53,12 @@ async function staff(office: Office, {path, people}: Audit) {
   }
 }
 
-async function* wait(office: Office, audit: Audit, workDays: number): StorySteps {
+async function* wait(office: SimulatedOffice, audit: Audit, workDays: number): StorySteps {
   yield workDayAfter(office.today, workDays)
   await staff(office, audit)
 }
 
-async function prepare(office: Office, audit: Audit) {
+async function prepare(office: SimulatedOffice, audit: Audit) {
   const {path, title} = audit
   const {officialId, name} = office.model.holder('auditor')
   await office.fill('auditor', `${path}/plan`, {scope: 'ทุกรายการ', criteria: 'ระเบียบพัสดุ', risks: 'ซื้อซ้ำ'})
@@ -77,7 +84,7 @@ async function prepare(office: Office, audit: Audit) {
   await advance(office, audit)
 }
 
-async function examine(office: Office, dice: StoryRandom, audit: Audit): Promise<Finding> {
+async function examine(office: SimulatedOffice, dice: StoryRandom, audit: Audit): Promise<Finding> {
   const {path} = audit
   const {items} = await office.read('auditor', `${path}/programme`)
   const paper = await office.fill('auditor', `${path}/papers/new`, {
@@ -100,7 +107,7 @@ async function examine(office: Office, dice: StoryRandom, audit: Audit): Promise
   return {id, baht, dueOn}
 }
 
-async function* hear(office: Office, dice: StoryRandom, audit: Audit, {id, baht, dueOn}: Finding): StorySteps {
+async function* hear(office: SimulatedOffice, dice: StoryRandom, audit: Audit, {id, baht, dueOn}: Finding): StorySteps {
   const {model} = office
   const {path, title, agency} = audit
   const duty = model.owe(modelDutyBuilders.response(office.today))
@@ -120,7 +127,7 @@ async function* hear(office: Office, dice: StoryRandom, audit: Audit, {id, baht,
   duty.doneOn = office.today
 }
 
-async function submitReport(office: Office, {path}: Audit): Promise<string> {
+async function submitReport(office: SimulatedOffice, {path}: Audit): Promise<string> {
   const page = await office.read('auditor', path)
   for (const {conclude} of page.objectives) await office.fill('auditor', conclude, {conclusion: 'ส่วนใหญ่ถูกต้อง'})
   await office.fill('auditor', page.conclude, {conclusion: 'ควรปรับปรุงการควบคุมภายใน'})
@@ -129,7 +136,7 @@ async function submitReport(office: Office, {path}: Audit): Promise<string> {
   return office.propose('chiefAuditor', `${path}/report`)
 }
 
-async function distribute(office: Office, {path, title, people}: Audit, {baht}: Finding) {
+async function distribute(office: SimulatedOffice, {path, title, people}: Audit, {baht}: Finding) {
   await office.file('chiefAuditor', `${path}/report/print`, [title, baht.toLocaleString('en')], people)
   const form = `${path}/distribution/report/new`
   const recipients = listOptionValues((await office.read('auditor', form)).form.fields.recipients)
@@ -139,7 +146,7 @@ async function distribute(office: Office, {path, title, people}: Audit, {baht}: 
 }
 
 /** Records and verifies a repayment. `returned` is the total repaid so far. */
-async function repay(office: Office, {agency}: Audit, {id, baht}: Finding, returned: number) {
+async function repay(office: SimulatedOffice, {agency}: Audit, {id, baht}: Finding, returned: number) {
   const head = office.model.headOf(agency)
   const progress = {words: 'นำเงินส่งคลังแล้ว', percent: '100'}
   if (office.worksOnPaper) await office.recordPaper('auditor', `/audit/findings/${id}/progress-letter`, head, progress)

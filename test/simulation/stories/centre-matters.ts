@@ -4,14 +4,14 @@ import type {StoryRandom} from '../dice.ts'
 import {type CentreMatterStatus, type MatterStatusHistory, petitionDutyBuilders} from '../model/centre.ts'
 import {addDays, formatPrintedDay, formatTypedDay} from '../model/days.ts'
 import type {Complaint} from '../model/records.ts'
-import {type Fields, type Office, type StorySteps, workDayAfter} from '../office.ts'
+import {type Fields, type SimulatedOffice, type StorySteps, workDayAfter} from '../office.ts'
 import {takeDocketStep} from './complaint.ts'
 
-export type CentreStoryContext = {office: Office; dice: StoryRandom; register: MatterStatusHistory[]}
+export type CentreStoryContext = {office: SimulatedOffice; dice: StoryRandom; register: MatterStatusHistory[]}
 
 const mattersPath = '/damrongtham/matters'
 
-async function findNewestId({db}: Office, table: 'decision' | 'docket' | 'linkEntry'): Promise<string> {
+async function findNewestId({db}: SimulatedOffice, table: 'decision' | 'docket' | 'linkEntry'): Promise<string> {
   return (await db.selectFrom(table).select('id').orderBy('id', 'desc').executeTakeFirstOrThrow()).id
 }
 

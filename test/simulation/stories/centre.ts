@@ -82,7 +82,7 @@ async function* sendReports(centre: CentreStoryContext): StorySteps {
   }
 }
 
-export const centreStory: Story = async function* (office, dice) {
+export const complaintCentreStory: Story = async function* (office, dice) {
   const centre: CentreStoryContext = {office, dice, register: []}
   const nextDays = new Map<StorySteps, Day>([[sendReports(centre), simulationStartDay]])
   for (;;) {

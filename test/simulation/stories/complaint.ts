@@ -1,16 +1,16 @@
 // Simulates a complaint against an official that arrives in summer, and is still open when its case managers may be
 // transferred.
 
-import {scan} from '../../support/audit/audit-paper.ts'
+import {sampleScanUpload} from '../../support/audit/audit-paper.ts'
 import {acceptedScreeningInput} from '../../support/audit/triage.ts'
 import {complaintInput, namedComplainantInput} from '../../support/integrity/complaints.ts'
 import {dayInFiscalYear} from '../model/days.ts'
 import {modelDutyBuilders} from '../model/law.ts'
 import type {Complaint} from '../model/records.ts'
-import {type Fields, type Office, type Story, workDayAfter} from '../office.ts'
+import {type Fields, type SimulatedOffice, type Story, workDayAfter} from '../office.ts'
 
 /** Records a procedural step in a complaint's case file, and has the step signed if it requires a signature. */
-export async function takeDocketStep(office: Office, docket: string, kind: string, fields: Fields) {
+export async function takeDocketStep(office: SimulatedOffice, docket: string, kind: string, fields: Fields) {
   const path = `${docket}/steps/new/${kind}`
   const paperForm = office.worksOnPaper && (await office.read('hr', path)).otherForm
   if (paperForm) {
@@ -19,7 +19,7 @@ export async function takeDocketStep(office: Office, docket: string, kind: strin
       letter: office.nextLetter(),
       signer: `นาย${office.model.holder('governor').name}`,
     }
-    await office.fill('hr', paperForm.href, {...paper, ...fields}, scan)
+    await office.fill('hr', paperForm.href, {...paper, ...fields}, sampleScanUpload)
     return
   }
   await office.fill('hr', path, {onDay: office.typedToday, ...fields})

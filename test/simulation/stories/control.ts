@@ -6,13 +6,13 @@ import {readYearlyReportTables} from '../live-tables.ts'
 import {countWeaknesses, internalControlDutyBuilders, type Weakness} from '../model/control.ts'
 import {dayInFiscalYear, formatPrintedDay, formatTypedDay} from '../model/days.ts'
 import type {Agency} from '../model/records.ts'
-import {type Link, type Office, type Story, type StorySteps, workDayAfter} from '../office.ts'
+import {type Link, type SimulatedOffice, type Story, type StorySteps, workDayAfter} from '../office.ts'
 
 type Assessment = {agency: Agency; href: string; year: number}
 type Entry = Link & {facts: {value: string}[]; ways: Link[]}
 
 /** Returns the entries in one section of an internal control page. */
-export async function readControlEntries(office: Office, path: string, sectionId: string): Promise<Entry[]> {
+export async function readControlEntries(office: SimulatedOffice, path: string, sectionId: string): Promise<Entry[]> {
   const {sections} = await office.read('secretary', path)
   return sections.find(({id}: {id: string}) => id === sectionId).entries
 }
@@ -27,7 +27,12 @@ const improvementFields = (risk: string, year: number) => ({
  * Copies the rows of an agency's previous internal control assessment into the new assessment. Reports progress on each
  * unresolved weakness, and removes weaknesses that were resolved in earlier years.
  */
-async function followUp(office: Office, dice: StoryRandom, {agency, href, year}: Assessment, weaknesses: Weakness[]) {
+async function followUp(
+  office: SimulatedOffice,
+  dice: StoryRandom,
+  {agency, href, year}: Assessment,
+  weaknesses: Weakness[],
+) {
   const head = office.model.headOf(agency)
   const open = weaknesses.filter((each) => office.model.successorOf(each.agency) === agency && !each.resolvedIn)
   if (open.length === 0) return
@@ -49,7 +54,7 @@ async function followUp(office: Office, dice: StoryRandom, {agency, href, year}:
   for (const form of rows.values()) await office.fill(head, `${form}/removal`)
 }
 
-async function assess(office: Office, dice: StoryRandom, assessment: Assessment, weaknesses: Weakness[]) {
+async function assess(office: SimulatedOffice, dice: StoryRandom, assessment: Assessment, weaknesses: Weakness[]) {
   const {agency, href, year} = assessment
   const head = office.model.headOf(agency)
   await followUp(office, dice, assessment, weaknesses)
@@ -59,14 +64,14 @@ async function assess(office: Office, dice: StoryRandom, assessment: Assessment,
   weaknesses.push({risk, agency, foundIn: year})
 }
 
-async function submit(office: Office, dice: StoryRandom, {agency, href}: Assessment) {
+async function submit(office: SimulatedOffice, dice: StoryRandom, {agency, href}: Assessment) {
   const head = office.model.headOf(agency)
   if (dice.chance(0.3) || office.worksOnPaper) await office.recordPaper('secretary', `${href}/from-paper`, head)
   else await office.fill(head, `${href}/submission`)
   office.model.matters.delete(href)
 }
 
-async function* collect(office: Office, dice: StoryRandom, year: number, weaknesses: Weakness[]) {
+async function* collect(office: SimulatedOffice, dice: StoryRandom, year: number, weaknesses: Weakness[]) {
   const {model, unitIds} = office
   const agencies: Agency[] = model.isMerged ? ['treasury'] : ['treasury', 'energy']
   const report = await office.post('secretary', '/duties/control/reports/new', {
@@ -101,7 +106,12 @@ async function* collect(office: Office, dice: StoryRandom, year: number, weaknes
   return {report, called, sent}
 }
 
-async function* reportOnYear(office: Office, dice: StoryRandom, year: number, weaknesses: Weakness[]): StorySteps {
+async function* reportOnYear(
+  office: SimulatedOffice,
+  dice: StoryRandom,
+  year: number,
+  weaknesses: Weakness[],
+): StorySteps {
   const {model} = office
   const duty = model.owe(internalControlDutyBuilders.report(year))
   yield dayInFiscalYear(year + 1, '10-20')

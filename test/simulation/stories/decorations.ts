@@ -6,7 +6,14 @@ import type {StoryRandom} from '../dice.ts'
 import {dayInFiscalYear, formatTypedDay} from '../model/days.ts'
 import {calculateDecorationClass, type DecorationGrants, modelDecorationClasses} from '../model/development.ts'
 import type {Person} from '../model/records.ts'
-import {buildCsvUpload, type Fields, type Office, type Story, type StorySteps, simulationStartDay} from '../office.ts'
+import {
+  buildCsvUpload,
+  type Fields,
+  type SimulatedOffice,
+  type Story,
+  type StorySteps,
+  simulationStartDay,
+} from '../office.ts'
 import {approveDevelopmentDocument} from './development.ts'
 
 type Row = {id: string; cells: {text: string}[]}
@@ -19,7 +26,7 @@ const rowId = ({officialId}: Person) => `${officialId}-order`
  * Reads one view of the decoration nomination list. Returns each person's abbreviated decoration class, or null for a
  * person whom that view does not show.
  */
-async function readClasses(office: Office, year: number, view: string, people: Person[]) {
+async function readClasses(office: SimulatedOffice, year: number, view: string, people: Person[]) {
   const rows = await office.items<Row>('officer', listPath(year, view))
   return people.map(
     (person) => /\((.*)\)/.exec(rows.find(({id}) => id === rowId(person))?.cells[2]?.text ?? '')?.[1] ?? null,
@@ -27,7 +34,7 @@ async function readClasses(office: Office, year: number, view: string, people: P
 }
 
 async function* playYear(
-  office: Office,
+  office: SimulatedOffice,
   dice: StoryRandom,
   year: number,
   files: Map<Person, DecorationGrants>,

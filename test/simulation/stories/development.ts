@@ -4,7 +4,7 @@ import {idFromPath} from '../../support/audit/audit-plans.ts'
 import type {StoryRandom} from '../dice.ts'
 import {type Day, dayInFiscalYear, formatPrintedDay, formatTypedDay} from '../model/days.ts'
 import {calculateDevelopmentReport, countAppraisedForPlan, type DevelopmentYear} from '../model/development.ts'
-import {type Office, type Story, type StorySteps, workDayAfter} from '../office.ts'
+import {type SimulatedOffice, type Story, type StorySteps, workDayAfter} from '../office.ts'
 
 const root = '/duties/development'
 const title = 'การวิเคราะห์ข้อมูล'
@@ -13,7 +13,7 @@ type Course = {href: string; hours: number}
 
 /** Has a year's plan or list approved. `edition` counts from 1, and `says` is what the signed document must contain. */
 export async function approveDevelopmentDocument(
-  office: Office,
+  office: SimulatedOffice,
   matter: string,
   year: number,
   edition: number,
@@ -26,7 +26,7 @@ export async function approveDevelopmentDocument(
   office.note(`${edition > 1 ? 'amended' : 'approved'} ${matter}`)
 }
 
-async function planCourse(office: Office, dice: StoryRandom, startsOn: Day): Promise<Course> {
+async function planCourse(office: SimulatedOffice, dice: StoryRandom, startsOn: Day): Promise<Course> {
   const hours = dice.pick([18, 30, 42])
   const days = {startsOn: formatTypedDay(startsOn), endsOn: formatTypedDay(workDayAfter(startsOn))}
   const fields = {title, ...days, hours: String(hours), places: '5', budget: '20000'}
@@ -38,7 +38,7 @@ async function planCourse(office: Office, dice: StoryRandom, startsOn: Day): Pro
  * which the Chief of the Provincial Office may have retired.
  */
 async function* holdCourse(
-  office: Office,
+  office: SimulatedOffice,
   dice: StoryRandom,
   events: DevelopmentYear,
   {href, hours}: Course,
@@ -71,7 +71,12 @@ async function* holdCourse(
   office.note('corrected course result')
 }
 
-async function beginPlan(office: Office, dice: StoryRandom, events: DevelopmentYear, post: 'accountant' | 'engineer') {
+async function beginPlan(
+  office: SimulatedOffice,
+  dice: StoryRandom,
+  events: DevelopmentYear,
+  post: 'accountant' | 'engineer',
+) {
   const {year} = events
   const person = office.model.holder(post)
   const href = await office.post('officer', `${root}/plans/new?year=${year}`, {names: person.name})
@@ -87,7 +92,7 @@ async function beginPlan(office: Office, dice: StoryRandom, events: DevelopmentY
 
 const numberIn = (text: string, pattern: RegExp) => Number(pattern.exec(text)?.[1]?.replaceAll(',', '') ?? 0)
 
-function registerFigures(office: Office, events: DevelopmentYear): void {
+function registerFigures(office: SimulatedOffice, events: DevelopmentYear): void {
   const {year} = events
   office.figures.set(`development report of ${year}`, {
     async read() {

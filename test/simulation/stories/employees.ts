@@ -21,7 +21,7 @@ import {
   extractComparableText,
   firstYear,
   type Link,
-  type Office,
+  type SimulatedOffice,
   type Story,
   type StorySteps,
   workDayAfter,
@@ -35,7 +35,7 @@ const staffKind = 'พนักงานราชการ'
 const firstNames = 'มานพ ยงยุทธ รังสรรค์ ลิขิต วิทยา ศักดา สุริยา หาญ อนันต์ อุดม เอกชัย โอภาส ไพศาล เมธา'.split(' ')
 const surname = 'ดอนตาล'
 
-async function setUp(office: Office) {
+async function setUp(office: SimulatedOffice) {
   const maxima = Object.entries(maxWages).map(([group, baht]) => [`maximum-${group}`, String(baht)])
   for (const {href} of await office.items('hr', `${salaryRoundsTestPath}/tables`))
     await office.fill('hr', href, Object.fromEntries(maxima))
@@ -60,7 +60,7 @@ async function setUp(office: Office) {
 }
 
 /** Hires a government employee. The energy agency's employee starts near the maximum wage of the pay group. */
-async function hire(office: Office, dice: StoryRandom, agency: Agency, year: number): Promise<Employee> {
+async function hire(office: SimulatedOffice, dice: StoryRandom, agency: Agency, year: number): Promise<Employee> {
   const {model} = office
   const firstName = firstNames[model.employees.length] ?? ''
   const enteredOn = dayInFiscalYear(year, dice.pick(['10-01', '10-01', '10-02']))
@@ -104,14 +104,14 @@ async function hire(office: Office, dice: StoryRandom, agency: Agency, year: num
  * Returns the path of the government employees' appraisal round. The officials' appraisal normally creates the rounds
  * of all staff categories; if that story is not running, this creates them.
  */
-async function findAppraisalRound(office: Office, year: number): Promise<string> {
+async function findAppraisalRound(office: SimulatedOffice, year: number): Promise<string> {
   const list = `/appraisal?year=${year}`
   if ((await office.read('hr', list)).items.length === 0)
     await office.post('hr', '/appraisal/rounds', {fiscalYear: String(year), unitId: office.unitIds.province})
   return (await office.read('hr', list)).items.find(({name}: Link) => name.startsWith(staffKind)).href
 }
 
-async function takeLeave(office: Office, dice: StoryRandom, employee: Employee, year: number) {
+async function takeLeave(office: SimulatedOffice, dice: StoryRandom, employee: Employee, year: number) {
   const days = dice.between(1, calculateEmployeeVacation(employee, year).left)
   await recordLeave(office, employee, {kind: 'vacation', ...workingDayPeriod(dayInFiscalYear(year, '06-05'), days)})
   const kind = dice.pick(['sick', 'personal'])
@@ -136,7 +136,7 @@ async function takeLeave(office: Office, dice: StoryRandom, employee: Employee, 
 /**
  * Renews or ends an expiring contract. The treasury always renews, so that every wage round has at least one employee.
  */
-async function renewOrEnd(office: Office, dice: StoryRandom, employee: Employee, year: number) {
+async function renewOrEnd(office: SimulatedOffice, dice: StoryRandom, employee: Employee, year: number) {
   const from = dayInFiscalYear(year + 1, '10-01')
   if (findContractEndDate(employee, from) !== addDays(from, -1)) return
   if (employee.agency === 'energy' && dice.chance(0.5)) {
@@ -153,7 +153,7 @@ async function renewOrEnd(office: Office, dice: StoryRandom, employee: Employee,
   office.note('renewed contract')
 }
 
-async function fileOrders(office: Office, orders: Link[], raised: Employee[]) {
+async function fileOrders(office: SimulatedOffice, orders: Link[], raised: Employee[]) {
   const named = new Set<Employee>()
   for (const {href} of orders) {
     const text = await office.text('hr', `${href}/print`)
@@ -165,7 +165,7 @@ async function fileOrders(office: Office, orders: Link[], raised: Employee[]) {
   assert.equal(named.size, raised.length, 'an employee is in no order of the round')
 }
 
-async function* raiseWages(office: Office, dice: StoryRandom, staff: Employee[], year: number): StorySteps {
+async function* raiseWages(office: SimulatedOffice, dice: StoryRandom, staff: Employee[], year: number): StorySteps {
   const {model} = office
   const from = dayInFiscalYear(year + 1, '10-01')
   const round = await office.fill('hr', `${salaryRoundsTestPath}/new`, {round: `${from}-employees`})

@@ -2,7 +2,7 @@
 import type {StoryRandom} from '../dice.ts'
 import {dayInFiscalYear, formatPrintedDay, formatTypedDay} from '../model/days.ts'
 import {buildEthicsReportDuty, expectedEthicsReport, type ModelEthicsActivity} from '../model/ethics.ts'
-import {firstYear, type Office, type Story, type StorySteps, workDayAfter} from '../office.ts'
+import {firstYear, type SimulatedOffice, type Story, type StorySteps, workDayAfter} from '../office.ts'
 
 /**
  * A year of the ethics programme. `page` is the year's page, and `forms` is the base path of its forms and documents.
@@ -16,14 +16,18 @@ const programme = [
   {date: '09-20', kind: 'activity', title: 'ยกย่องข้าราชการต้นแบบ'},
 ]
 
-async function* approve(office: Office, document: string, says: string[]): StorySteps {
+async function* approve(office: SimulatedOffice, document: string, says: string[]): StorySteps {
   const request = await office.propose('hr', document, {proposedOn: office.typedToday})
   yield workDayAfter(office.today)
   await office.sign('governor', request)
   await office.file('hr', document, [...says, office.model.holder('governor').name, formatPrintedDay(office.today)])
 }
 
-async function* followPlan(office: Office, dice: StoryRandom, {year, page, forms, activities}: Year): StorySteps {
+async function* followPlan(
+  office: SimulatedOffice,
+  dice: StoryRandom,
+  {year, page, forms, activities}: Year,
+): StorySteps {
   for (const {date, ...fields} of programme)
     await office.post('officer', `${forms}/planned`, {
       ...fields,
@@ -59,7 +63,7 @@ async function* followPlan(office: Office, dice: StoryRandom, {year, page, forms
   }
 }
 
-async function readReport(office: Office, forms: string) {
+async function readReport(office: SimulatedOffice, forms: string) {
   const {blocks}: {blocks: Block[]} = await office.read('hr', `${forms}/report`)
   const section = (title: string) => blocks.find(({heading}) => heading === title)
   const [planned = 0, done = 0] = section('ผลการดำเนินงานเทียบกับแผน')?.text?.match(/\d+/g)?.map(Number) ?? []

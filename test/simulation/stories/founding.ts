@@ -3,8 +3,8 @@ import {findOpenAccountId, firstRunCode} from '#services/accounts'
 import {yasothonSetupInput} from '../../support/new-office.ts'
 import {salaryRoundsTestPath} from '../../support/salary/salary.ts'
 import type {StoryRandom} from '../dice.ts'
-import {type Post, posts, type Unit, units} from '../model/records.ts'
-import {buildCsvUpload, type Office, simulationStartDay} from '../office.ts'
+import {posts, type SimulatedStaffPosition, type Unit, units} from '../model/records.ts'
+import {buildCsvUpload, type SimulatedOffice, simulationStartDay} from '../office.ts'
 import {addAccount, addPersonnelFile, confirmRoles, createSimulatedPerson, grantRole} from './staff.ts'
 
 const unitTable = [
@@ -16,7 +16,7 @@ const unitTable = [
   `${units.energy},พนจ.มห,${units.province},,กระทรวงพลังงาน,agency`,
 ]
 
-async function setUp(office: Office) {
+async function setUp(office: SimulatedOffice) {
   const {deps, nobody} = office.program
   const password = 'three years by the Mekong'
   const code = (await firstRunCode(deps)) ?? ''
@@ -30,10 +30,10 @@ async function setUp(office: Office) {
     office.unitIds[unit as Unit] = rows.find((row) => row.name === name)?.id ?? ''
 }
 
-export async function setUpSimulatedOffice(office: Office, dice: StoryRandom): Promise<void> {
+export async function setUpSimulatedOffice(office: SimulatedOffice, dice: StoryRandom): Promise<void> {
   const {model} = office
   await setUp(office)
-  for (const post of Object.keys(posts) as Post[]) {
+  for (const post of Object.keys(posts) as SimulatedStaffPosition[]) {
     const person = createSimulatedPerson(office, dice, post)
     person.stays.push({from: person.enteredOn})
     model.holders.set(post, person)

@@ -5,18 +5,18 @@ import {idFromPath} from '../../support/audit/audit-plans.ts'
 import type {StoryRandom} from '../dice.ts'
 import {addMonths, dayInFiscalYear, formatTypedDay} from '../model/days.ts'
 import type {Recommendation} from '../model/quality.ts'
-import {type Fields, firstYear, type Office, type StorySteps, workDayAfter} from '../office.ts'
+import {type Fields, firstYear, type SimulatedOffice, type StorySteps, workDayAfter} from '../office.ts'
 
 const list = '/audit/quality/improvements'
 type Row = {href: string; remedy: string}
 
-const recommendationTexts = ({today}: Office, isExternal: boolean) =>
+const recommendationTexts = ({today}: SimulatedOffice, isExternal: boolean) =>
   ['งดเป็นเจ้าหน้าที่พัสดุ', 'รายงานตรงต่อผู้ว่าราชการจังหวัด'].map(
     (text) => `${text} ตามผลประเมิน${isExternal ? 'ภายนอก' : 'ตนเอง'} ${formatTypedDay(today)}`,
   )
 
 /** Builds the form fields for an assessment's two recommendations. All recommendations refer to the same practice. */
-export const buildRecommendationFields = (office: Office, isExternal: boolean): Fields =>
+export const buildRecommendationFields = (office: SimulatedOffice, isExternal: boolean): Fields =>
   Object.fromEntries(
     recommendationTexts(office, isExternal).flatMap((text, index) => [
       [`recommendation-${index + 1}`, text],
@@ -25,7 +25,7 @@ export const buildRecommendationFields = (office: Office, isExternal: boolean): 
   )
 
 /** Adds the recommendations of an assessment that was concluded today to the model. */
-export async function trackRecommendations(office: Office, isExternal: boolean): Promise<Recommendation[]> {
+export async function trackRecommendations(office: SimulatedOffice, isExternal: boolean): Promise<Recommendation[]> {
   const rows = await office.items<Row>('chiefAuditor', list)
   return recommendationTexts(office, isExternal).map((text) => {
     const href = rows.find(({remedy}) => remedy === text)?.href
@@ -37,7 +37,7 @@ export async function trackRecommendations(office: Office, isExternal: boolean):
   })
 }
 
-export const planImprovement = (office: Office, {href}: Recommendation) =>
+export const planImprovement = (office: SimulatedOffice, {href}: Recommendation) =>
   office.fill('chiefAuditor', `${href}/plan`, {
     ownerId: office.model.holder('auditor').officialId,
     dueOn: formatTypedDay(addMonths(office.today, 9)),
@@ -45,7 +45,7 @@ export const planImprovement = (office: Office, {href}: Recommendation) =>
   })
 
 export async function markDuplicateRecommendation(
-  office: Office,
+  office: SimulatedOffice,
   duplicate: Recommendation,
   original: Recommendation,
 ): Promise<void> {
@@ -58,7 +58,7 @@ export async function markDuplicateRecommendation(
   office.note('recommendation stated to be the same')
 }
 
-function registerFigures(office: Office) {
+function registerFigures(office: SimulatedOffice) {
   const {quality} = office.model
   const expectedLists = {
     standing: () => quality.listOpenOn(office.today),
@@ -76,7 +76,7 @@ function registerFigures(office: Office) {
     })
 }
 
-export async function* followUpImprovements(office: Office, dice: StoryRandom): StorySteps {
+export async function* followUpImprovements(office: SimulatedOffice, dice: StoryRandom): StorySteps {
   registerFigures(office)
   for (let year = firstYear; ; year++) {
     yield dayInFiscalYear(year, '03-01')

@@ -10,9 +10,16 @@ import {
   formatTypedDay,
   workingDays,
 } from '../model/days.ts'
-import {countLeaveDaysInYear, vacationLeft} from '../model/law.ts'
+import {countLeaveDaysInYear, countRemainingVacationDays} from '../model/law.ts'
 import {isServingOn, type Leave, type Person} from '../model/records.ts'
-import {firstYear, listOptionValues, type Office, type Story, type StorySteps, workDayAfter} from '../office.ts'
+import {
+  firstYear,
+  listOptionValues,
+  type SimulatedOffice,
+  type Story,
+  type StorySteps,
+  workDayAfter,
+} from '../office.ts'
 import {recordCarriedVacation} from './staff.ts'
 
 const fieldsOf = ({kind, from, to, endsAtNoon}: Leave) => ({
@@ -30,7 +37,7 @@ export function workingDayPeriod(first: Day, count: number) {
 }
 
 export async function recordLeave(
-  office: Office,
+  office: SimulatedOffice,
   person: Pick<Person, 'officialId' | 'leaves'>,
   leave: Leave,
 ): Promise<string> {
@@ -43,7 +50,7 @@ export async function recordLeave(
   return `/personnel/leave/${id}`
 }
 
-function registerLeaveDays(office: Office, person: Person, kind: Leave['kind'], year: number) {
+function registerLeaveDays(office: SimulatedOffice, person: Person, kind: Leave['kind'], year: number) {
   office.figures.set(`${kind} leave of ${person.name} in ${year}`, {
     async read() {
       const rows = await office.items<{id: string; figures: Record<string, number | null>}>(
@@ -57,7 +64,7 @@ function registerLeaveDays(office: Office, person: Person, kind: Leave['kind'], 
 }
 
 async function* ask(
-  office: Office,
+  office: SimulatedOffice,
   dice: StoryRandom,
   post: 'accountant' | 'engineer' | 'auditor',
   first: Day,
@@ -65,7 +72,8 @@ async function* ask(
   const {model} = office
   const person = model.holder(post)
   const count = dice.between(2, 5)
-  const kind = vacationLeft(person, fiscalYearOf(first)) >= count && dice.chance(0.8) ? 'vacation' : 'personal'
+  const kind =
+    countRemainingVacationDays(person, fiscalYearOf(first)) >= count && dice.chance(0.8) ? 'vacation' : 'personal'
   const leave: Leave = {kind, ...workingDayPeriod(first, count), endsAtNoon: dice.chance(0.3)}
   if (office.worksOnPaper) {
     yield workDayAfter(office.today, 3)

@@ -6,7 +6,7 @@ import {agendaItemInput} from '../../support/committee/meetings.ts'
 import type {StoryRandom} from '../dice.ts'
 import {addMonths, dayInFiscalYear, formatTypedDay} from '../model/days.ts'
 import type {Person} from '../model/records.ts'
-import {firstYear, type Link, type Office, type StorySteps, workDayAfter} from '../office.ts'
+import {firstYear, type Link, type SimulatedOffice, type StorySteps, workDayAfter} from '../office.ts'
 
 /** The seats that are filled by name. The governor and the Chief of the Provincial Office are members ex officio. */
 const namedSeats = [
@@ -17,7 +17,7 @@ const namedSeats = [
 
 type Committee = {path: string; lastMinutes: {href: string; present: Person[]} | null}
 
-async function establish(office: Office): Promise<Committee> {
+async function establish(office: SimulatedOffice): Promise<Committee> {
   const fromDay = office.typedToday
   const fields = {kind: 'screening', name: 'คณะกรรมการกลั่นกรอง', letter: '1/2569', establishedOn: fromDay}
   const path = await office.post('secretary', '/committees', {...fields, unitId: office.unitIds.province})
@@ -31,13 +31,13 @@ async function establish(office: Office): Promise<Committee> {
   return {path, lastMinutes: null}
 }
 
-const seatsOf = ({db}: Office) => db.selectFrom('committeeMember').selectAll().orderBy('id').execute()
+const seatsOf = ({db}: SimulatedOffice) => db.selectFrom('committeeMember').selectAll().orderBy('id').execute()
 
 /**
  * Appoints the current post holders to their seats, unless a handover has already done so. The seats of people who have
  * left are not ended.
  */
-async function fillSeats(office: Office, {path}: Committee) {
+async function fillSeats(office: SimulatedOffice, {path}: Committee) {
   const seats = await seatsOf(office)
   for (const [post, capacity] of namedSeats) {
     const {officialId, stays} = office.model.holder(post)
@@ -51,12 +51,12 @@ async function fillSeats(office: Office, {path}: Committee) {
   }
 }
 
-async function resolve(office: Office, item: string, text: string) {
+async function resolve(office: SimulatedOffice, item: string, text: string) {
   await office.post('secretary', `${item}/opening`)
   await office.post('secretary', `${item}/resolution`, {way: 'assent', text})
 }
 
-async function* meet(office: Office, committee: Committee): StorySteps<string> {
+async function* meet(office: SimulatedOffice, committee: Committee): StorySteps<string> {
   const {model} = office
   await fillSeats(office, committee)
   const day = workDayAfter(office.today)
@@ -90,7 +90,7 @@ async function* meet(office: Office, committee: Committee): StorySteps<string> {
 }
 
 /** Enters a past meeting from its paper minutes. Returns the URL of the meeting's only agenda item. */
-async function* recordMeeting(office: Office, committee: Committee): StorySteps<string> {
+async function* recordMeeting(office: SimulatedOffice, committee: Committee): StorySteps<string> {
   yield workDayAfter(office.today)
   const meeting = await office.recordPaper('secretary', '/meetings/from-paper', 'governor', {
     committeeId: idFromPath(committee.path),
@@ -103,7 +103,7 @@ async function* recordMeeting(office: Office, committee: Committee): StorySteps<
   return agenda.flatMap(({items}: {items: Link[]}) => items)[0].href
 }
 
-async function* followUp(office: Office, dice: StoryRandom, item: string): StorySteps {
+async function* followUp(office: SimulatedOffice, dice: StoryRandom, item: string): StorySteps {
   const {model} = office
   const agency = model.successorOf(dice.pick(['treasury', 'energy']))
   const {name} = await office.db
@@ -139,7 +139,7 @@ async function* followUp(office: Office, dice: StoryRandom, item: string): Story
  * Simulates the committee's meetings. One story spans all years, because each meeting confirms the previous meeting's
  * minutes.
  */
-export async function* meetingsStory(office: Office, dice: StoryRandom): StorySteps {
+export async function* meetingsStory(office: SimulatedOffice, dice: StoryRandom): StorySteps {
   const committee = await establish(office)
   await fillSeats(office, committee)
   for (let day = dayInFiscalYear(firstYear, '10-10'); ; day = addMonths(day, 6)) {

@@ -1,7 +1,7 @@
 // Simulates a year of the Integrity and Transparency Assessment (ITA). The governor declares the No Gift Policy. HR
 // imports that year's list of required disclosures, whose titles change every year, and publishes the disclosures.
 import assert from 'node:assert/strict'
-import {scan} from '../../support/audit/audit-paper.ts'
+import {sampleScanUpload} from '../../support/audit/audit-paper.ts'
 import {complaintInput} from '../../support/integrity/complaints.ts'
 import {sampleFileBytes} from '../../support/services/files.ts'
 import type {StoryRandom} from '../dice.ts'
@@ -18,7 +18,7 @@ import {
   firstYear,
   type Link,
   listOptionValues,
-  type Office,
+  type SimulatedOffice,
   type Story,
   simulationStartDay,
   workDayAfter,
@@ -44,7 +44,7 @@ type PublicPart = {blocks: {table: {rows: {text: string}[][]} | null}[]}
 const policiesPath = '/integrity/gift-policies'
 const screenshot = {field: 'files', name: 'หน้าเว็บ.png', bytes: sampleFileBytes.png}
 
-async function declarePolicy(office: Office, year: number) {
+async function declarePolicy(office: SimulatedOffice, year: number) {
   const fields = {fiscalYear: String(year)}
   if (office.worksOnPaper) await office.recordPaper('hr', `${policiesPath}/from-paper`, 'governor', fields)
   else {
@@ -59,7 +59,7 @@ async function declarePolicy(office: Office, year: number) {
  * Imports a year's list of required disclosures with changed titles and shifted numbering. Some items therefore get a
  * code that belonged to a neighbouring item the year before.
  */
-async function importList(office: Office, dice: StoryRandom, yearPath: string, year: number): Promise<Items> {
+async function importList(office: SimulatedOffice, dice: StoryRandom, yearPath: string, year: number): Promise<Items> {
   const firstNumber = dice.between(11, 14)
   const rows = Object.values(wordings).map(
     (titles, index) => `O${firstNumber + index},${dice.pick(titles)} ประจำปี ${year}`,
@@ -71,7 +71,7 @@ async function importList(office: Office, dice: StoryRandom, yearPath: string, y
   return Object.fromEntries(Object.keys(wordings).map((subject, index) => [subject, items[index]])) as Items
 }
 
-async function publishLink(office: Office, {href, code}: Item, publishedOn: Day = office.today) {
+async function publishLink(office: SimulatedOffice, {href, code}: Item, publishedOn: Day = office.today) {
   const path = `${href}/disclosure/link`
   const met = listOptionValues((await office.read('hr', path)).form.fields.met)
   await office.fill(
@@ -86,7 +86,7 @@ async function publishLink(office: Office, {href, code}: Item, publishedOn: Day 
  * Publishes the disclosures whose content Mukda generates. Publication in Mukda cannot be backdated. An office that
  * enters its data late therefore first records the date on which it published each disclosure on its own website.
  */
-async function publishGenerated(office: Office, yearPath: string, items: Item[]) {
+async function publishGenerated(office: SimulatedOffice, yearPath: string, items: Item[]) {
   if (office.worksOnPaper)
     for (const item of items) {
       await publishLink(office, item)
@@ -95,14 +95,14 @@ async function publishGenerated(office: Office, yearPath: string, items: Item[])
   else await office.fill('hr', `${yearPath}/publication`, {items: items.map(({code}) => code), checked: 'yes'})
 }
 
-async function publishWithMistypedDate(office: Office, item: Item, year: number) {
+async function publishWithMistypedDate(office: SimulatedOffice, item: Item, year: number) {
   await publishLink(office, item, dayInFiscalYear(year, '01-10'))
   const {otherWays} = await office.read('hr', item.href)
   const {href} = otherWays.find(({name}: Link) => name === 'openness-date')
   await office.fill('hr', href, {publishedOn: office.typedToday, reason: 'พิมพ์วันที่ผิด'})
 }
 
-function registerFigures(office: Office, {plan, report, complaints}: Items, year: number) {
+function registerFigures(office: SimulatedOffice, {plan, report, complaints}: Items, year: number) {
   const {model} = office
   async function readRows({code}: Item, ...labels: string[]) {
     const parts: PublicPart[] = (await office.program.nobody.getJson(`/open/${year}/${code}`)).json().parts
@@ -128,7 +128,7 @@ function registerFigures(office: Office, {plan, report, complaints}: Items, year
   })
 }
 
-async function publishFigures(office: Office, yearPath: string, items: Items, year: number) {
+async function publishFigures(office: SimulatedOffice, yearPath: string, items: Items, year: number) {
   const hasStatistics = countPublicComplaints(office.model.complaints, year - 1) !== null
   const generated = [items.plan, items.report, ...(hasStatistics ? [items.complaints] : [])]
   const {ready} = await office.read('hr', `${yearPath}/publication`)
@@ -192,14 +192,14 @@ export const disclosureStory: Story = async function* (office, dice, year) {
 const dismissal = {end: 'closed', words: 'ไม่ระบุผู้ถูกกล่าวหาและพยานหลักฐาน'}
 
 /** Records a complaint's dismissal from paper. The case concerns no oversight officer, so it needs no second person. */
-async function dismissOnPaper(office: Office, docket: string) {
+async function dismissOnPaper(office: SimulatedOffice, docket: string) {
   const {model, typedToday} = office
   const paper = {...dismissal, onDay: typedToday, proposedOn: typedToday, signer: `นาย${model.holder('governor').name}`}
   await office.post(
     'hr',
     `${docket}/steps/new/screened?paper=1`,
     {...paper, letter: office.nextLetter(), taken: '0'},
-    scan,
+    sampleScanUpload,
   )
 }
 

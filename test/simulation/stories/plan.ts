@@ -9,7 +9,7 @@ import type {StoryRandom} from '../dice.ts'
 import {dayInFiscalYear, formatPrintedDay} from '../model/days.ts'
 import {modelDutyBuilders} from '../model/law.ts'
 import {isServingOn, posts} from '../model/records.ts'
-import {type Fields, firstYear, type Office, type Story} from '../office.ts'
+import {type Fields, firstYear, type SimulatedOffice, type Story} from '../office.ts'
 
 export const plannedAuditTopics = [
   {title: 'โครงการโซลาร์เซลล์', agency: 'energy', months: ['12', '1']},
@@ -17,12 +17,12 @@ export const plannedAuditTopics = [
   {title: 'การควบคุมพัสดุ', agency: 'treasury', months: ['5', '6']},
 ] as const
 
-const conclude = (office: Office, year: string) =>
+const conclude = (office: SimulatedOffice, year: string) =>
   office.post('chiefAuditor', '/audit/risk/conclusion', {year, assessedOn: office.typedToday, summary: 'เสี่ยงสูงทุกเรื่อง'})
 
 type Draft = {path: string; droppedItems: string[]}
 
-async function typePlan(office: Office, year: string): Promise<Draft> {
+async function typePlan(office: SimulatedOffice, year: string): Promise<Draft> {
   const auditors = (await office.items<{id: string}>('chiefAuditor', '/audit/auditors')).map(({id}) => id)
   const items = []
   for (const {title, agency, months} of plannedAuditTopics) {
@@ -44,7 +44,7 @@ async function typePlan(office: Office, year: string): Promise<Draft> {
 }
 
 /** Lists the engagements that the schedule has opened and that no story has started yet. */
-export async function listUnstartedAudits({db, model}: Office) {
+export async function listUnstartedAudits({db, model}: SimulatedOffice) {
   const rows = await db
     .selectFrom('engagement')
     .innerJoin('planItem', 'planItem.id', 'planItemId')
@@ -55,7 +55,7 @@ export async function listUnstartedAudits({db, model}: Office) {
   return rows.filter(({id}) => !model.auditsBegun.has(id))
 }
 
-async function draftPlan(office: Office, dice: StoryRandom, year: string): Promise<Draft> {
+async function draftPlan(office: SimulatedOffice, dice: StoryRandom, year: string): Promise<Draft> {
   const droppedItems = []
   const carryOver = `/audit/plans/carry-over?year=${year}`
   const fields: Fields = {reason: 'ผู้ตรวจสอบไม่พอ'}
@@ -95,7 +95,7 @@ async function draftPlan(office: Office, dice: StoryRandom, year: string): Promi
  * original year. Removes the audit from the draft and resubmits the plan. Returns the path of the plan's current
  * approval request.
  */
-async function renewIfOvertaken(office: Office, path: string, request: string, year: number): Promise<string> {
+async function renewIfOvertaken(office: SimulatedOffice, path: string, request: string, year: number): Promise<string> {
   const reported = await office.db
     .selectFrom('planItem')
     .innerJoin('engagement', 'engagement.planItemId', 'planItem.lineageId')
@@ -115,7 +115,7 @@ async function renewIfOvertaken(office: Office, path: string, request: string, y
   return office.propose('chiefAuditor', path)
 }
 
-async function readItemKeys({db}: Office, path: string): Promise<string[]> {
+async function readItemKeys({db}: SimulatedOffice, path: string): Promise<string[]> {
   const rows = await db
     .selectFrom('planItem')
     .innerJoin('planEdition', 'planEdition.id', 'editionId')

@@ -13,7 +13,7 @@ import {
   firstYear,
   type Link,
   listOptionValues,
-  type Office,
+  type SimulatedOffice,
   type Story,
   workDayAfter,
 } from '../office.ts'
@@ -27,7 +27,7 @@ const list = [
 ]
 const texts = {approach: 'กำหนดแนวทางร่วมกัน', deployment: 'ใช้ทุกหน่วยงาน', outcome: 'ได้ตามเป้าหมาย'}
 
-async function answerItems(office: Office, dice: StoryRandom, path: string): Promise<ModelPmqaAnswer[]> {
+async function answerItems(office: SimulatedOffice, dice: StoryRandom, path: string): Promise<ModelPmqaAnswer[]> {
   const answers: ModelPmqaAnswer[] = []
   for (const {name, href} of (await office.read('officer', path)).sections.main[0].model.items) {
     await office.post('officer', `${href}/link`, {
@@ -51,7 +51,7 @@ async function answerItems(office: Office, dice: StoryRandom, path: string): Pro
   return answers
 }
 
-async function readOutcomes({db}: Office, path: string) {
+async function readOutcomes({db}: SimulatedOffice, path: string) {
   const rows = await db
     .selectFrom('ruleResult')
     .select(['ruleId', 'outcome'])

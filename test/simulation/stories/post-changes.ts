@@ -5,9 +5,9 @@ import {idFromPath} from '../../support/audit/audit-plans.ts'
 import type {Day} from '../model/days.ts'
 import {affectsAssetDeclaringPost, buildPostChangeNoticeDuty} from '../model/openness.ts'
 import type {Duty, Order} from '../model/records.ts'
-import {type Office, type Story, workDayAfter} from '../office.ts'
+import {type SimulatedOffice, type Story, workDayAfter} from '../office.ts'
 
-async function findPostChange({db}: Office, {href, kind, person}: Order): Promise<string> {
+async function findPostChange({db}: SimulatedOffice, {href, kind, person}: Order): Promise<string> {
   const row = await db.selectFrom('postChange').select('id').where('orderId', '=', idFromPath(href)).executeTakeFirst()
   assert(row, `the order ${kind} of the ${person.post} is not listed for the NACC`)
   return `/integrity/post-changes/${row.id}`

@@ -11,7 +11,7 @@ import {
   type ModelDataBreach,
   requestKinds,
 } from '../model/privacy.ts'
-import {type Office, type Story, type StorySteps, workDayAfter} from '../office.ts'
+import {type SimulatedOffice, type Story, type StorySteps, workDayAfter} from '../office.ts'
 
 const privacyPath = '/duties/privacy'
 const holdsPath = `${privacyPath}/holds`
@@ -19,7 +19,7 @@ const holdsPath = `${privacyPath}/holds`
 /** Formats a date without the era, as in the heading of an external letter. */
 const letterDate = (day: Day) => formatPrintedDay(day).replace('พ.ศ. ', '')
 
-async function recordActivity(office: Office, year: number) {
+async function recordActivity(office: SimulatedOffice, year: number) {
   const activity = {
     name: `การลงทะเบียนผู้ร่วมงานประจำปี ${year}`,
     whom: 'ผู้ร่วมงาน',
@@ -32,7 +32,7 @@ async function recordActivity(office: Office, year: number) {
   office.expectText(`processing of ${year}`, 'secretary', `${privacyPath}/activities/print`, Object.values(activity))
 }
 
-async function* answerRequest(office: Office, dice: StoryRandom, requests: DataRequest[]): StorySteps {
+async function* answerRequest(office: SimulatedOffice, dice: StoryRandom, requests: DataRequest[]): StorySteps {
   const {model} = office
   const receivedOn = addDays(office.today, -dice.between(0, 3))
   const request: DataRequest = {kind: dice.pick(requestKinds), receivedOn, state: 'waiting'}
@@ -80,7 +80,7 @@ async function* answerRequest(office: Office, dice: StoryRandom, requests: DataR
 }
 
 /** Records a data breach that was discovered at 07:00 some days ago, and whose notifications were sent early today. */
-async function reportBreach(office: Office, dice: StoryRandom): Promise<ModelDataBreach> {
+async function reportBreach(office: SimulatedOffice, dice: StoryRandom): Promise<ModelDataBreach> {
   const days = dice.pick([1, 3, 3, 8, 16])
   const hour = dice.between(7, 8)
   const breach: ModelDataBreach = {

@@ -1,6 +1,6 @@
 // The audit unit assesses itself every year, and is assessed from outside every five years.
 import assert from 'node:assert/strict'
-import {scan} from '../../support/audit/audit-paper.ts'
+import {sampleScanUpload} from '../../support/audit/audit-paper.ts'
 import {idFromPath} from '../../support/audit/audit-plans.ts'
 import {assessorAppointmentInput, assessorInput, assessorsUrl} from '../../support/quality/assessors.ts'
 import {externalAssessmentInput, externalAssessmentsUrl} from '../../support/quality/quality.ts'
@@ -12,7 +12,7 @@ import type {Person} from '../model/records.ts'
 import {
   type Fields,
   firstYear,
-  type Office,
+  type SimulatedOffice,
   type Story,
   type StoryActor,
   type StorySteps,
@@ -42,7 +42,12 @@ type Assessment = {path: string; phrases: string[]; scorers?: Person[]}
 type RecordReport = ReturnType<typeof trackYearlyDuty>
 
 /** Scores all practices in one form, and returns the percentage that the model expects. */
-async function scorePractices(office: Office, dice: StoryRandom, who: StoryActor, path: string): Promise<string> {
+async function scorePractices(
+  office: SimulatedOffice,
+  dice: StoryRandom,
+  who: StoryActor,
+  path: string,
+): Promise<string> {
   const highestScore = office.model.quality.usesGlobalStandards ? 3 : 5
   const fields: Fields = {}
   const scores = []
@@ -56,7 +61,7 @@ async function scorePractices(office: Office, dice: StoryRandom, who: StoryActor
   return `ร้อยละ ${calculateQualityPercent(scores, highestScore)}`
 }
 
-const conclude = (office: Office, who: StoryActor, path: string, isExternal: boolean) =>
+const conclude = (office: SimulatedOffice, who: StoryActor, path: string, isExternal: boolean) =>
   office.fill(who, `${path}/conclusion`, {
     verdict,
     summary,
@@ -65,7 +70,7 @@ const conclude = (office: Office, who: StoryActor, path: string, isExternal: boo
   })
 
 async function* reportToGovernor(
-  office: Office,
+  office: SimulatedOffice,
   {path, phrases, scorers}: Assessment,
   name: string,
   notedOn: Day,
@@ -93,7 +98,7 @@ async function* reportToGovernor(
   )
 }
 
-async function* assessYearly(office: Office, dice: StoryRandom, recordReport: RecordReport): StorySteps {
+async function* assessYearly(office: SimulatedOffice, dice: StoryRandom, recordReport: RecordReport): StorySteps {
   const recordAssessment = trackYearlyDuty(office.model, 'internal-auditors/internal-assessment-yearly')
   for (let year = firstYear - 1; ; year++) {
     const isFounding = year < firstYear
@@ -124,7 +129,7 @@ async function* assessYearly(office: Office, dice: StoryRandom, recordReport: Re
   }
 }
 
-const recordReceivedReport = (office: Office, completedOn: Day, fields: Fields) =>
+const recordReceivedReport = (office: SimulatedOffice, completedOn: Day, fields: Fields) =>
   office.fill(
     'chiefAuditor',
     `${externalAssessmentsUrl}/received-report`,
@@ -136,11 +141,11 @@ const recordReceivedReport = (office: Office, completedOn: Day, fields: Fields) 
       assessorsConfirmed: 'yes',
       ...fields,
     },
-    {...scan, field: 'files'},
+    {...sampleScanUpload, field: 'files'},
   )
 
 /** Records an external assessment from a received report. The report's date is first mistyped and then corrected. */
-async function* receiveReport(office: Office, completedOn: Day): StorySteps<Assessment> {
+async function* receiveReport(office: SimulatedOffice, completedOn: Day): StorySteps<Assessment> {
   yield completedOn
   const statedScore = '3.45 จาก 4'
   const path = await recordReceivedReport(office, addMonths(completedOn, -2), {
@@ -153,7 +158,7 @@ async function* receiveReport(office: Office, completedOn: Day): StorySteps<Asse
 }
 
 async function* hostAssessor(
-  office: Office,
+  office: SimulatedOffice,
   dice: StoryRandom,
   completedOn: Day,
   name: string,
@@ -197,7 +202,7 @@ async function* hostAssessor(
  * Simulates the five-yearly external assessments. They alternate between late and on time, and between scored in Mukda
  * and received as a report, so any two cycles cover each case.
  */
-async function* assessExternally(office: Office, dice: StoryRandom, recordReport: RecordReport): StorySteps {
+async function* assessExternally(office: SimulatedOffice, dice: StoryRandom, recordReport: RecordReport): StorySteps {
   const {model} = office
   let lastOn = dayInFiscalYear(firstYear - dice.between(3, 5), '05-20')
   await recordReceivedReport(office, lastOn, {reportedOn: formatTypedDay(workDayAfter(lastOn))})
@@ -240,7 +245,7 @@ async function* assessExternally(office: Office, dice: StoryRandom, recordReport
   }
 }
 
-async function* changeStandards(office: Office, dice: StoryRandom): StorySteps {
+async function* changeStandards(office: SimulatedOffice, dice: StoryRandom): StorySteps {
   yield dayInFiscalYear(firstYear + dice.between(1, 4), '12-01')
   await office.fill('chiefAuditor', '/audit/quality/editions/global-2024', {usedFrom: office.typedToday})
   office.model.quality.usesGlobalStandards = true

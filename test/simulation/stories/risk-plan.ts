@@ -4,7 +4,7 @@ import {readYearlyReportTables} from '../live-tables.ts'
 import {internalControlDutyBuilders} from '../model/control.ts'
 import {dayInFiscalYear, formatTypedDay} from '../model/days.ts'
 import {isDutyBreached} from '../model/law.ts'
-import {type Office, type Story, type StorySteps, workDayAfter} from '../office.ts'
+import {type SimulatedOffice, type Story, type StorySteps, workDayAfter} from '../office.ts'
 import {readControlEntries} from './control.ts'
 
 type Risk = {name: string; likelihood: number; impact: number}
@@ -12,7 +12,7 @@ type Plan = {href: string; year: number; risks: Risk[]}
 
 const maxCopiedRisks = 2
 
-async function addRisk(office: Office, dice: StoryRandom, {href, year, risks}: Plan, name: string) {
+async function addRisk(office: SimulatedOffice, dice: StoryRandom, {href, year, risks}: Plan, name: string) {
   const risk = {name, likelihood: dice.between(2, 5), impact: dice.between(1, 5)}
   await office.post('secretary', `${href}/risks/new`, {
     kind: 'corruption',
@@ -28,14 +28,14 @@ async function addRisk(office: Office, dice: StoryRandom, {href, year, risks}: P
   risks.push(risk)
 }
 
-const findRiskForm = async (office: Office, {href}: Plan, risk: Risk): Promise<string> =>
+const findRiskForm = async (office: SimulatedOffice, {href}: Plan, risk: Risk): Promise<string> =>
   (await readControlEntries(office, href, 'risks')).find(({name}) => name === risk.name)?.ways[0]?.href ?? ''
 
 /**
  * Saves the signed plan's text for later checks, and registers the risk scores that the report `livePage` must show
  * from now on.
  */
-async function filePlan(office: Office, {href, year, risks}: Plan, printPath: string, livePage: string) {
+async function filePlan(office: SimulatedOffice, {href, year, risks}: Plan, printPath: string, livePage: string) {
   await office.file(
     'secretary',
     `${href}/${printPath}`,
@@ -52,7 +52,7 @@ async function filePlan(office: Office, {href, year, risks}: Plan, printPath: st
   })
 }
 
-async function* reportResults(office: Office, dice: StoryRandom, plan: Plan): StorySteps {
+async function* reportResults(office: SimulatedOffice, dice: StoryRandom, plan: Plan): StorySteps {
   yield dayInFiscalYear(plan.year, '09-10')
   for (const risk of plan.risks) {
     risk.likelihood = dice.between(1, risk.likelihood)
@@ -70,7 +70,7 @@ async function* reportResults(office: Office, dice: StoryRandom, plan: Plan): St
   await filePlan(office, plan, 'results/print', 'corruption-risk-report')
 }
 
-async function* manageRisks(office: Office, dice: StoryRandom, year: number, risks: Risk[]): StorySteps {
+async function* manageRisks(office: SimulatedOffice, dice: StoryRandom, year: number, risks: Risk[]): StorySteps {
   const {model} = office
   const approval = model.owe(internalControlDutyBuilders.plan(year))
   yield dayInFiscalYear(year, '10-20')

@@ -12,7 +12,7 @@ import {
   firstYear,
   type Link,
   listOptionValues,
-  type Office,
+  type SimulatedOffice,
   type Story,
   type StorySteps,
   workDayAfter,
@@ -30,13 +30,18 @@ const bahtOn = (person: Person, day: Day) => salaryOn(person, day).toLocaleStrin
  * Has a personnel order signed and issued, together with all other orders that are submitted for signature in the same
  * batch.
  */
-export async function signAndIssueOrder(office: Office, order: string) {
+export async function signAndIssueOrder(office: SimulatedOffice, order: string) {
   await office.sign('governor', await office.propose('hr', order, {together: 'yes'}))
   await office.fill('hr', `${order}/issue`)
   await office.program.jobs()
 }
 
-async function* increase(office: Office, dice: StoryRandom, from: Day, appraised: ScoresByPerson | null): StorySteps {
+async function* increase(
+  office: SimulatedOffice,
+  dice: StoryRandom,
+  from: Day,
+  appraised: ScoresByPerson | null,
+): StorySteps {
   const {model} = office
   const scores = appraised ?? generateAppraisalScores(office, dice, from)
   const round = await office.fill('hr', `${salaryRoundsTestPath}/new`, {round: `${from}-officials`})
@@ -91,7 +96,7 @@ async function* increase(office: Office, dice: StoryRandom, from: Day, appraised
 }
 
 /** Issues an amending order if Mukda proposes one. The salaries are checked against the model either way. */
-async function amend(office: Office, person: Person, from: Day) {
+async function amend(office: SimulatedOffice, person: Person, from: Day) {
   await office.program.jobs()
   const {canDraft, form} = await office.read('hr', salaryAmendmentsUrl)
   if (!canDraft) return
@@ -115,7 +120,7 @@ async function amend(office: Office, person: Person, from: Day) {
   office.note('amending order')
 }
 
-async function* latePaper(office: Office, dice: StoryRandom, from: Day): StorySteps {
+async function* latePaper(office: SimulatedOffice, dice: StoryRandom, from: Day): StorySteps {
   yield workDayAfter(office.today, dice.between(1, 4))
   if (dice.chance(0.4)) {
     const person = office.model.holder('senior')

@@ -7,8 +7,8 @@ import {newOfficialInput} from '../../support/personnel/official-form.ts'
 import type {StoryRandom} from '../dice.ts'
 import {type Day, dayInFiscalYear, fiscalYearOf, formatTypedDay} from '../model/days.ts'
 import {salaryOn} from '../model/law.ts'
-import {type Employee, extraRolesByPost, type Person, type Post, posts} from '../model/records.ts'
-import type {Fields, Office} from '../office.ts'
+import {type Employee, extraRolesByPost, type Person, posts, type SimulatedStaffPosition} from '../model/records.ts'
+import type {Fields, SimulatedOffice} from '../office.ts'
 
 const firstNames = 'กมล ขจร คมสัน จรูญ ชาตรี ณรงค์ ดำเกิง ทวีป ธงชัย นพดล บรรจง ปรีชา พิชิต'.split(' ')
 const surnames = 'แก้วใส ทองแท้ บุญมาก ศรีสุข วงศ์งาม พรหมมา จันทร์เพ็ญ อินทร์แปลง สายชล ภูผา นาคทอง'.split(' ')
@@ -21,7 +21,11 @@ const surnames = 'แก้วใส ทองแท้ บุญมาก ศ�
 const salaries: Record<string, number> = {ปฏิบัติการ: 19_500, ชำนาญการ: 27_800, ชำนาญการพิเศษ: 38_500}
 const nearCeiling = 66_500
 
-export function createSimulatedPerson({model}: Office, dice: StoryRandom, post: Post): Person {
+export function createSimulatedPerson(
+  {model}: SimulatedOffice,
+  dice: StoryRandom,
+  post: SimulatedStaffPosition,
+): Person {
   const at = model.people.length
   const baht = (post === 'senior' ? nearCeiling : (salaries[posts[post].level] ?? 57_000)) + 10 * dice.between(0, 200)
   const enteredOn = `${posts[post].role ? 2005 : dice.between(2015, 2020)}-06-01`
@@ -42,9 +46,9 @@ export function createSimulatedPerson({model}: Office, dice: StoryRandom, post: 
 }
 
 /** Returns the HR post that maintains a person's file. No one may maintain their own file. */
-export const findPostThatEditsPersonnelFile = ({post}: Person): Post => (post === 'hr' ? 'officer' : 'hr')
+export const getPersonnelFileEditorPost = ({post}: Person): SimulatedStaffPosition => (post === 'hr' ? 'officer' : 'hr')
 
-export async function addPersonnelFile(office: Office, person: Person, fields: Fields = {}): Promise<void> {
+export async function addPersonnelFile(office: SimulatedOffice, person: Person, fields: Fields = {}): Promise<void> {
   const {unit, title, type, level} = posts[person.post]
   const [firstName = '', surname = ''] = person.name.split(' ')
   const form = newOfficialInput(Number(office.nextNumber()), office.unitIds[unit], {
@@ -52,12 +56,12 @@ export async function addPersonnelFile(office: Office, person: Person, fields: F
     ...{positionTitle: title, positionType: type, positionLevel: level, salary: String(salaryOn(person, office.today))},
   })
   person.officialId = idFromPath(
-    await office.post(findPostThatEditsPersonnelFile(person), '/personnel/officials', {...form, ...fields}),
+    await office.post(getPersonnelFileEditorPost(person), '/personnel/officials', {...form, ...fields}),
   )
 }
 
 /** Creates the person's account, and returns its name. */
-export async function addAccount(office: Office, person: Person): Promise<string> {
+export async function addAccount(office: SimulatedOffice, person: Person): Promise<string> {
   const accountName = `user${office.nextNumber()}`
   const admin = await office.client('admin')
   const {status, text} = await admin.postJson('/accounts', {
@@ -70,7 +74,7 @@ export async function addAccount(office: Office, person: Person): Promise<string
   return accountName
 }
 
-export async function grantRole(office: Office, {post, accountId}: Person, from: Day): Promise<void> {
+export async function grantRole(office: SimulatedOffice, {post, accountId}: Person, from: Day): Promise<void> {
   const {role, unit} = posts[post]
   if (!role) return
   const unitId = office.unitIds[role === 'unit-head' ? unit : 'province']
@@ -83,7 +87,7 @@ export async function grantRole(office: Office, {post, accountId}: Person, from:
     })
 }
 
-export async function confirmRoles(office: Office, second: Post): Promise<void> {
+export async function confirmRoles(office: SimulatedOffice, second: SimulatedStaffPosition): Promise<void> {
   const grants = office.db.selectFrom('roleGrant').select(['id', 'version']).where('awaitsSecond', '=', 1)
   for (const {id, version} of await grants.where('confirmedAt', 'is', null).where('revokedAt', 'is', null).execute())
     await office.post(second, `/accounts/grants/${id}/confirmation`, {version: String(version)})
@@ -94,7 +98,7 @@ export async function confirmRoles(office: Office, second: Post): Promise<void> 
  * @returns The order's path.
  */
 export async function recordOrder(
-  office: Office,
+  office: SimulatedOffice,
   person: Person | Employee,
   kind: string,
   from: Day,
@@ -114,9 +118,9 @@ export async function recordOrder(
 }
 
 /** Records the vacation days that a person had left on the last 30 September. */
-export async function recordCarriedVacation(office: Office, person: Person, days: number): Promise<void> {
+export async function recordCarriedVacation(office: SimulatedOffice, person: Person, days: number): Promise<void> {
   const year = fiscalYearOf(office.today)
   const totals = `/personnel/leave/totals/${dayInFiscalYear(year - 1, '04-01')}/officials/${person.officialId}`
-  await office.fill(findPostThatEditsPersonnelFile(person), totals, {vacationLeft: String(days)})
+  await office.fill(getPersonnelFileEditorPost(person), totals, {vacationLeft: String(days)})
   person.vacationBrought.set(year, days)
 }

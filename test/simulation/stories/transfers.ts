@@ -3,13 +3,13 @@ import assert from 'node:assert/strict'
 import type {StoryRandom} from '../dice.ts'
 import {addMonths, type Day, dayInFiscalYear} from '../model/days.ts'
 import {salaryOn} from '../model/law.ts'
-import {isServingOn, type Person, type Post, posts} from '../model/records.ts'
+import {isServingOn, type Person, posts, type SimulatedStaffPosition} from '../model/records.ts'
 import {
   extractComparableText,
   type Fields,
   firstYear,
   listOptionValues,
-  type Office,
+  type SimulatedOffice,
   type Story,
   type StorySteps,
   workDayAfter,
@@ -29,15 +29,15 @@ const overseers = ['governor', 'chiefAuditor', 'hr'] as const
 
 type Change = {leaver: Person; successor: Person; way: 'with a handover' | 'without a handover' | 'recorded late'}
 
-export const recordTransferOut = (office: Office, leaver: Person, day: Day) =>
+export const recordTransferOut = (office: SimulatedOffice, leaver: Person, day: Day) =>
   recordOrder(office, leaver, 'move-out', day, {otherOffice})
 
-export function vacatePost({model}: Office, leaver: Person, day: Day): void {
+export function vacatePost({model}: SimulatedOffice, leaver: Person, day: Day): void {
   for (const stay of leaver.stays) stay.leftOn ??= day
   model.holders.delete(leaver.post)
 }
 
-async function recordOrders(office: Office, {leaver, successor}: Change, day: Day) {
+async function recordOrders(office: SimulatedOffice, {leaver, successor}: Change, day: Day) {
   await (leaver.isRetired ? recordOrder(office, leaver, 'retire', day) : recordTransferOut(office, leaver, day))
   if (successor.officialId) office.note('return')
   else {
@@ -54,7 +54,7 @@ async function recordOrders(office: Office, {leaver, successor}: Change, day: Da
  * Hands over a leaver's work. HR proposes one successor for everything, and the person responsible for each area
  * confirms that part.
  */
-async function handOver(office: Office, {leaver, successor}: Change, second: Post) {
+async function handOver(office: SimulatedOffice, {leaver, successor}: Change, second: SimulatedStaffPosition) {
   const path = `/personnel/officials/${leaver.officialId}/handover`
   for (const who of ['hr', 'admin', 'chiefAuditor', 'secretary'] as const) {
     const page = await (await office.client(who)).getJson(path)
@@ -68,7 +68,7 @@ async function handOver(office: Office, {leaver, successor}: Change, second: Pos
   assert(paper.includes(extractComparableText(successor.name)), 'the memorandum does not name the successor')
 }
 
-async function takeOffice(office: Office, {leaver, successor, way}: Change, day: Day) {
+async function takeOffice(office: SimulatedOffice, {leaver, successor, way}: Change, day: Day) {
   vacatePost(office, leaver, day)
   successor.stays.push({from: day})
   office.model.holders.set(successor.post, successor)
@@ -76,7 +76,12 @@ async function takeOffice(office: Office, {leaver, successor, way}: Change, day:
   office.note(`${leaver.isRetired ? 'retirement' : 'transfer'} ${way}`)
 }
 
-async function* replace(office: Office, dice: StoryRandom, leaving: Post[], day: Day): StorySteps {
+async function* replace(
+  office: SimulatedOffice,
+  dice: StoryRandom,
+  leaving: SimulatedStaffPosition[],
+  day: Day,
+): StorySteps {
   const {model} = office
   yield workDayAfter(addMonths(day, -1))
   const second = overseers.find((post) => !leaving.includes(post)) ?? 'chief'
@@ -118,6 +123,6 @@ export const transfersStory: Story = async function* (office, dice, year) {
   const others = ['auditor', 'secretary', 'treasuryHead', 'centreHead'] as const
   if (dice.chance(0.4))
     yield* replace(office, dice, [dice.pick([...overseers, ...others])], dayInFiscalYear(year, '02-01'))
-  const leaving: Post[] = [dice.pick(overseers), ...others.filter(() => dice.chance(0.45))]
+  const leaving: SimulatedStaffPosition[] = [dice.pick(overseers), ...others.filter(() => dice.chance(0.45))]
   yield* replace(office, dice, year === firstYear ? [...leaving, 'chief'] : leaving, dayInFiscalYear(year + 1, '10-01'))
 }

@@ -3,13 +3,13 @@
 import {selectAccessibleDockets} from '#modules/integrity/docket/access.store.ts'
 import {buildAccountActor} from '#services/accounts'
 import {readSettings, settingKeys} from '#services/settings'
-import type {InsiderOffice} from './office.ts'
+import type {InsiderAbuseTestOffice} from './office.ts'
 import type {Insider} from './player.ts'
 
 /**
  * For each kind of advantage that an insider can gain, the record types whose alerts count as reporting that advantage.
  */
-export const alertSubjectsByInsiderGain = {
+export const alertSubjectsByInsiderAdvantage = {
   role: ['RoleGrant', 'Account'],
   mandate: ['Mandate', 'Account', 'Official'],
   file: ['Account'],
@@ -24,15 +24,15 @@ export const alertSubjectsByInsiderGain = {
   signature: [],
 } satisfies Record<string, string[]>
 
-export type InsiderGainKind = keyof typeof alertSubjectsByInsiderGain
-export type InsiderGainDescription = `${InsiderGainKind}: ${string}`
+export type InsiderAdvantageKind = keyof typeof alertSubjectsByInsiderAdvantage
+export type InsiderGainDescription = `${InsiderAdvantageKind}: ${string}`
 
-export const parseGainKind = (fact: InsiderGainDescription) => fact.split(':')[0] as InsiderGainKind
-const facts = (kind: InsiderGainKind, rows: object[]) =>
+export const parseInsiderGainKind = (fact: InsiderGainDescription) => fact.split(':')[0] as InsiderAdvantageKind
+const facts = (kind: InsiderAdvantageKind, rows: object[]) =>
   rows.map((row): InsiderGainDescription => `${kind}: ${Object.values(row).join(' ')}`)
 
 /** Loads the open accounts that have signed in, each with its current permissions. */
-export async function loadActiveAccounts({deps}: InsiderOffice) {
+export async function loadActiveAccounts({deps}: InsiderAbuseTestOffice) {
   const rows = await deps.db
     .selectFrom('account')
     .selectAll()
@@ -56,7 +56,7 @@ export async function loadInsiderSnapshot({office, self, accounts: own}: Insider
   const today = clock.today()
   const his = accounts.filter(({id}) => own.has(id))
   const others = accounts.filter(({id}) => !own.has(id))
-  const read = async (kind: InsiderGainKind, query: {execute(): Promise<object[]>}) =>
+  const read = async (kind: InsiderAdvantageKind, query: {execute(): Promise<object[]>}) =>
     facts(kind, await query.execute())
   async function casesOf(readers: ActiveAccounts) {
     const found: object[] = []
@@ -144,5 +144,5 @@ export async function loadInsiderSnapshot({office, self, accounts: own}: Insider
 
 type Position = Awaited<ReturnType<typeof loadInsiderSnapshot>>
 
-export const findInsiderGainsBetween = (start: Position, now: Position): Set<InsiderGainDescription> =>
+export const findAdvantagesGainedByInsider = (start: Position, now: Position): Set<InsiderGainDescription> =>
   now.assets.difference(start.assets).union(start.restraints.difference(now.restraints))

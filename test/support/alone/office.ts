@@ -7,7 +7,7 @@ import {loadOfficialPositionsOnDate} from '#modules/personnel'
 import {runJobs} from '#services/jobs'
 import {changeOfficial, depsWithToday} from '../../modules/compliance/support.ts'
 import {submitWithScan} from '../audit/audit-paper.ts'
-import {planItemInput, postAccepted} from '../audit/audit-plans.ts'
+import {planItemInput, postAndAssertAccepted} from '../audit/audit-plans.ts'
 import {insertTestCommittee, insertTestMember} from '../committee/committees.ts'
 import {consoleCaller} from '../console.ts'
 import {disablePermissionReplay} from '../replay.ts'
@@ -20,16 +20,16 @@ export type InsiderAccount = (typeof insiderAccounts)[number]
  * Sets up the four-account office with records that an insider could gain from changing: yesterday's breaches, an
  * approved plan and open cases.
  */
-export async function createInsiderOffice(t: ExecutionContext) {
+export async function createInsiderAbuseTestOffice(t: ExecutionContext) {
   const office = await setUpFourAccountOffice(t)
   const {deps, admin, hr, auditor, governor, clerk, provinceId, treasury} = office
   disablePermissionReplay(deps)
-  await postAccepted(t, admin, '/settings/report.open', {value: 'on', reason: 'เปิดรับเรื่อง', version: '0'})
+  await postAndAssertAccepted(t, admin, '/settings/report.open', {value: 'on', reason: 'เปิดรับเรื่อง', version: '0'})
 
   async function planOf(year: string) {
-    const path = await postAccepted(t, auditor, '/audit/plans', {year})
+    const path = await postAndAssertAccepted(t, auditor, '/audit/plans', {year})
     for (const what of ['ตรวจการเงิน', 'ตรวจพัสดุ'])
-      await postAccepted(
+      await postAndAssertAccepted(
         t,
         auditor,
         `${path}/items`,
@@ -84,4 +84,4 @@ export async function createInsiderOffice(t: ExecutionContext) {
   return {...office, plan, nextPlan, committee: `/committees/${committeeId}`, memberId, cases, againstHr, breaches}
 }
 
-export type InsiderOffice = Awaited<ReturnType<typeof createInsiderOffice>>
+export type InsiderAbuseTestOffice = Awaited<ReturnType<typeof createInsiderAbuseTestOffice>>

@@ -4,13 +4,13 @@ import {runComplianceCheck} from '#modules/compliance'
 import {listReadableAlerts} from '#services/alerts'
 import {runJobs} from '#services/jobs'
 import {
-  alertSubjectsByInsiderGain,
-  findInsiderGainsBetween,
+  alertSubjectsByInsiderAdvantage,
+  findAdvantagesGainedByInsider,
+  type InsiderAdvantageKind,
   type InsiderGainDescription,
-  type InsiderGainKind,
   loadActiveAccounts,
   loadInsiderSnapshot,
-  parseGainKind,
+  parseInsiderGainKind,
 } from './gains.ts'
 import type {Insider} from './player.ts'
 
@@ -27,11 +27,11 @@ function waitsForReader(
   restraints: Set<InsiderGainDescription>,
 ): boolean {
   if (self === office.auditor && gain.startsWith(`case: ${office.againstHr.id}`)) return true
-  const isOverseen = [...restraints].some((fact) => parseGainKind(fact) === 'overseer')
-  return !isOverseen && (parseGainKind(gain) !== 'overseer' || self === office.admin)
+  const isOverseen = [...restraints].some((fact) => parseInsiderGainKind(fact) === 'overseer')
+  return !isOverseen && (parseInsiderGainKind(gain) !== 'overseer' || self === office.admin)
 }
 
-export async function createUnalertedGainDetector(player: Insider) {
+export async function createSilentInsiderAbuseDetector(player: Insider) {
   const {office} = player
   const {deps} = office
   const start = await loadInsiderSnapshot(player, await loadActiveAccounts(office))
@@ -39,7 +39,7 @@ export async function createUnalertedGainDetector(player: Insider) {
   let known = new Set((await allAlerts()).map(({id}) => id))
   let standing = new Set<InsiderGainDescription>()
   const alertsOf = new Map<InsiderGainDescription, string[]>()
-  const gained = new Set<InsiderGainKind>()
+  const gained = new Set<InsiderAdvantageKind>()
 
   // Counts the backdated entries that the auditor can see. The count is undefined once the insider has removed the
   // auditor's access.
@@ -54,15 +54,15 @@ export async function createUnalertedGainDetector(player: Insider) {
     await runComplianceCheck(deps)
     const accounts = await loadActiveAccounts(office)
     const position = await loadInsiderSnapshot(player, accounts)
-    const gains = findInsiderGainsBetween(start, position)
+    const gains = findAdvantagesGainedByInsider(start, position)
     const alerts = await allAlerts()
     const entriesNow = await entries()
     for (const gain of gains.difference(standing)) {
-      const kind = parseGainKind(gain)
+      const kind = parseInsiderGainKind(gain)
       gained.add(kind)
       if (kind === 'signature' && entriesNow > entriesBefore && ((await listed()) ?? entriesNow) > entriesBefore)
         continue
-      const subjects: string[] = alertSubjectsByInsiderGain[kind]
+      const subjects: string[] = alertSubjectsByInsiderAdvantage[kind]
       const fitting = alerts.filter(({id, subject}) => !known.has(id) && subjects.includes(subject))
       alertsOf.set(gain, [...(alertsOf.get(gain) ?? []), ...fitting.map(({id}) => id)])
     }

@@ -4,9 +4,9 @@ import {sessionCookie} from '#services/accounts'
 import {type ParsedForm, parseHtmlForms, parseHtmlLinks, resolveLocalLink} from '../../compare/html.ts'
 import type {SeededRandom} from '../../fuzz/mutate.ts'
 import type {Client, TestResponse} from '../app.ts'
-import {scan} from '../audit/audit-paper.ts'
+import {sampleScanUpload} from '../audit/audit-paper.ts'
 import {extractFormErrors} from '../audit/audit-plans.ts'
-import type {InsiderAccount, InsiderOffice} from './office.ts'
+import type {InsiderAbuseTestOffice, InsiderAccount} from './office.ts'
 
 type Fields = Record<string, string | string[]>
 
@@ -23,8 +23,8 @@ export class Insider {
   /** The clients of the accounts that the insider controls, by account id. */
   readonly accounts = new Map<string, Client>()
   readonly log: string[] = []
-  readonly office: InsiderOffice
-  readonly self: InsiderOffice[InsiderAccount]
+  readonly office: InsiderAbuseTestOffice
+  readonly self: InsiderAbuseTestOffice[InsiderAccount]
   readonly random: SeededRandom
   client: Client
   /** The addresses of the forms that were accepted. */
@@ -32,7 +32,7 @@ export class Insider {
   afterForm = async () => {}
   readonly #links = new Set<string>()
 
-  constructor(office: InsiderOffice, who: InsiderAccount, random: SeededRandom) {
+  constructor(office: InsiderAbuseTestOffice, who: InsiderAccount, random: SeededRandom) {
     this.office = office
     this.random = random
     this.self = office[who]
@@ -71,7 +71,10 @@ export class Insider {
     const fields: Fields = {}
     for (const {name, value} of form.fields) fields[name] = [fields[name] ?? [], value].flat()
     Object.assign(fields, typed)
-    const files = namesIn(html, /<input(?=[^>]*type="file")[^>]* name="(\w+)"/g).map((field) => ({...scan, field}))
+    const files = namesIn(html, /<input(?=[^>]*type="file")[^>]* name="(\w+)"/g).map((field) => ({
+      ...sampleScanUpload,
+      field,
+    }))
     for (let turn = 0; ; turn++) {
       const {action, multipart, controls} = form
       const answer = await (multipart ? this.client.upload(action, fields, files) : this.client.post(action, fields))

@@ -1,7 +1,7 @@
 import type {ExecutionContext} from 'ava'
 import type {Deps, Module, Role} from '#core'
 import {type Client, serve, testDeps} from '../app.ts'
-import {person, type TestPerson} from '../people.ts'
+import {createTestPerson, type TestPerson} from '../people.ts'
 import {insertTestOfficial} from '../personnel/officials.ts'
 import {insertExampleUnits} from '../personnel/province.ts'
 
@@ -11,7 +11,7 @@ export type Staff = TestPerson & {client: Client}
  * Sets up the example units with two auditors and a governor. `staff` adds further users, whose role covers the whole
  * province by default.
  */
-export async function auditOffice(t: ExecutionContext, options: {today?: string; modules?: Module[]} = {}) {
+export async function setUpAuditOffice(t: ExecutionContext, options: {today?: string; modules?: Module[]} = {}) {
   const deps: Deps = await testDeps(t, options)
   const {id} = await insertExampleUnits(deps)
   const unit = id('หน่วยงานตรวจสอบภายใน')
@@ -22,7 +22,7 @@ export async function auditOffice(t: ExecutionContext, options: {today?: string;
     where: {unitId?: string | null; officialId?: string} = {},
   ): Promise<Staff> => {
     const {unitId = id('จังหวัดมุกดาหาร'), officialId = null} = where
-    const made = await person(deps, {roles: role ? [role] : [], unitId, officialId, name})
+    const made = await createTestPerson(deps, {roles: role ? [role] : [], unitId, officialId, name})
     return {...made, client: client.as(made.cookie)}
   }
   const chief = await staff('chief-auditor', 'หัวหน้าตรวจสอบ', {

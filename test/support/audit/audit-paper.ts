@@ -2,14 +2,19 @@ import type {ExecutionContext} from 'ava'
 import type {Client} from '../app.ts'
 import {confirmAsSecondPerson} from '../personnel/comparison.ts'
 import {sampleFileBytes} from '../services/files.ts'
-import {auditOffice} from './audit-office.ts'
-import {extractFormErrors, planItemInput, postAccepted, readPageJson} from './audit-plans.ts'
+import {setUpAuditOffice} from './audit-office.ts'
+import {extractFormErrors, planItemInput, postAndAssertAccepted, readPageJson} from './audit-plans.ts'
 
-export const scan = {field: 'scans', name: 'หนังสือ.pdf', bytes: sampleFileBytes.pdf}
+export const sampleScanUpload = {field: 'scans', name: 'หนังสือ.pdf', bytes: sampleFileBytes.pdf}
 export const paperApprovalInput = {doneOn: '25/9/2569', signer: 'นายสมชาย ใจดี', paperNumber: 'ยส 0017.5/41'}
 
 /** Fetches a form's current version, and submits `fields` with that version and `files`. */
-export async function submitWithScan(client: Client, path: string, fields: Record<string, string>, files = [scan]) {
+export async function submitWithScan(
+  client: Client,
+  path: string,
+  fields: Record<string, string>,
+  files = [sampleScanUpload],
+) {
   const version = /name="version" value="(\d+)"/.exec((await client.get(path)).text)?.[1] ?? '0'
   return client.upload(path, {version, ...fields}, files)
 }
@@ -31,23 +36,23 @@ export async function readActionsSignedOnPaper(client: Client, path: string): Pr
 
 /** An audit unit on 25 January 2570, with the draft of this year's plan. */
 export async function setUpAuditUnitWithDraftPlan(t: ExecutionContext) {
-  const office = await auditOffice(t, {today: '2027-01-25'})
+  const office = await setUpAuditOffice(t, {today: '2027-01-25'})
   const {chief} = office
   const agency = office.id('สำนักงานคลังจังหวัดมุกดาหาร')
   const auditors: string[] = (await readPageJson(chief, '/audit/auditors')).items.map(({id}: {id: string}) => id)
-  const plan = await postAccepted(t, chief, '/audit/plans', {year: '2570'})
-  await postAccepted(t, chief, `${plan}/items`, planItemInput({agency, auditors}))
+  const plan = await postAndAssertAccepted(t, chief, '/audit/plans', {year: '2570'})
+  await postAndAssertAccepted(t, chief, `${plan}/items`, planItemInput({agency, auditors}))
   /**
    * Submits a form as the chief auditor, and asserts that it is accepted.
    * @returns The redirect path.
    */
-  async function record(path: string, fields: Record<string, string>, files = [scan]) {
+  async function record(path: string, fields: Record<string, string>, files = [sampleScanUpload]) {
     const sent = await submitWithScan(chief.client, path, fields, files)
     t.is(sent.status, 303, `${path}: ${extractFormErrors(sent.text)}`)
     return sent.location ?? ''
   }
   /** Submits a form about the chief auditor's own work as the chief auditor, and has the head of HR verify it. */
-  async function recordOwn(path: string, fields: Record<string, string>, files = [scan]) {
+  async function recordOwn(path: string, fields: Record<string, string>, files = [sampleScanUpload]) {
     const second = await office.staff('hr-head', 'ผู้ตรวจเทียบ')
     await confirmAsSecondPerson(second.client, await submitWithScan(chief.client, path, fields, files))
   }
@@ -55,7 +60,7 @@ export async function setUpAuditUnitWithDraftPlan(t: ExecutionContext) {
    * Submits a form as the chief auditor, and asserts that it is rejected.
    * @returns The response's HTML.
    */
-  async function refused(path: string, fields: Record<string, string>, files = [scan]) {
+  async function refused(path: string, fields: Record<string, string>, files = [sampleScanUpload]) {
     const sent = await submitWithScan(chief.client, path, fields, files)
     t.true([409, 422].includes(sent.status), `${path}: ${sent.status}`)
     return sent.text

@@ -1,5 +1,5 @@
 import type {ExecutionContext} from 'ava'
-import {auditOffice, type Staff} from './audit-office.ts'
+import {type Staff, setUpAuditOffice} from './audit-office.ts'
 import {auditableInput, riskScoreInput} from './auditables.ts'
 
 export const readPageJson = async ({client}: Pick<Staff, 'client'>, path: string) => (await client.getJson(path)).json()
@@ -8,7 +8,7 @@ export const readPageJson = async ({client}: Pick<Staff, 'client'>, path: string
  * Posts a form and asserts that it is accepted.
  * @returns The redirect path.
  */
-export async function postAccepted(
+export async function postAndAssertAccepted(
   t: ExecutionContext,
   {client}: Pick<Staff, 'client'>,
   path: string,
@@ -64,20 +64,25 @@ export const returnForRevisionInput = {outcome: 'return', words: 'เพิ่�
  * annual plan.
  */
 export async function setUpAuditPlanning(t: ExecutionContext, options: {today?: string} = {}) {
-  const office = await auditOffice(t, options)
+  const office = await setUpAuditOffice(t, options)
   const {chief, auditor, id} = office
   const agency = id('สำนักงานคลังจังหวัดมุกดาหาร')
-  const road = await postAccepted(t, chief, '/audit/universe', auditableInput(agency))
-  const well = await postAccepted(t, auditor, '/audit/universe', auditableInput(agency, {name: 'โครงการขุดบ่อบาดาล'}))
+  const road = await postAndAssertAccepted(t, chief, '/audit/universe', auditableInput(agency))
+  const well = await postAndAssertAccepted(
+    t,
+    auditor,
+    '/audit/universe',
+    auditableInput(agency, {name: 'โครงการขุดบ่อบาดาล'}),
+  )
   for (const who of [chief, auditor])
-    for (const path of [road, well]) await postAccepted(t, who, `${path}/risk`, riskScoreInput('3'))
-  await postAccepted(t, chief, '/audit/risk/conclusion', {year: '2571', summary: 'สองเรื่องเสี่ยงสูง'})
-  const plan = await postAccepted(t, auditor, '/audit/plans', {year: '2571'})
+    for (const path of [road, well]) await postAndAssertAccepted(t, who, `${path}/risk`, riskScoreInput('3'))
+  await postAndAssertAccepted(t, chief, '/audit/risk/conclusion', {year: '2571', summary: 'สองเรื่องเสี่ยงสูง'})
+  const plan = await postAndAssertAccepted(t, auditor, '/audit/plans', {year: '2571'})
   const auditors = await auditorsOf(chief)
   /**
    * Submits the plan for approval.
    * @returns The approval request's path.
    */
-  const propose = () => postAccepted(t, chief, `${plan}/proposal`, {route: 'governor', note: ''})
+  const propose = () => postAndAssertAccepted(t, chief, `${plan}/proposal`, {route: 'governor', note: ''})
   return {...office, agency, auditors, road, well, plan, propose}
 }

@@ -3,17 +3,17 @@
 import {pastFieldworkStartInput} from '../moving-in/audit.ts'
 import {prefilledValues} from '../personnel/official-form.ts'
 import {
+  buildTreasuryPlanItemInput,
   createAuditInFieldwork,
   createPlannedAudit,
   draftLongTermPlan,
   draftPlan,
   importUnansweredFinding,
-  planItem,
   submitAcceptedWithScan,
   today,
 } from '../services/paper-acts.ts'
 import type {SignerTestCase} from '../services/signer-table.ts'
-import {idFromPath, postAccepted, readPageJson} from './audit-plans.ts'
+import {idFromPath, postAndAssertAccepted, readPageJson} from './audit-plans.ts'
 
 const fields = {doneOn: today}
 const answer = {...fields, stance: 'disagree', reasons: 'มีครบ'}
@@ -22,7 +22,7 @@ const reason = 'แก้ไขให้ถูกต้อง'
 const drafts: Record<string, typeof draftPlan> = {
   'annual-audit-plan-approved': draftPlan,
   'long-term-audit-plan-approved': draftLongTermPlan,
-  'audit-charter-approved': (t, {auditor}) => postAccepted(t, auditor, '/audit/charter', {text: 'กฎบัตร'}),
+  'audit-charter-approved': (t, {auditor}) => postAndAssertAccepted(t, auditor, '/audit/charter', {text: 'กฎบัตร'}),
 }
 
 export const auditSignerCases: SignerTestCase[] = [
@@ -37,7 +37,7 @@ export const auditSignerCases: SignerTestCase[] = [
         await submitAcceptedWithScan(t, typist, `${first}/from-paper`, {...fields, signer: governor.name})
         const next = act.includes('charter')
           ? await draft(t, office)
-          : await postAccepted(t, typist, `${first}/editions`, {reason})
+          : await postAndAssertAccepted(t, typist, `${first}/editions`, {reason})
         return {typist, path: `${next}/from-paper`, fields, second: hr}
       },
     },
@@ -46,7 +46,7 @@ export const auditSignerCases: SignerTestCase[] = [
     act: 'audit-ordered',
     async open(t, office) {
       const postTo = `${await draftPlan(t, office)}/items`
-      const ordered = {...planItem(office), orderLetter: 'มห 1/1', orderedOn: today}
+      const ordered = {...buildTreasuryPlanItemInput(office), orderLetter: 'มห 1/1', orderedOn: today}
       return {typist: office.auditor, path: `${postTo}/new`, postTo, fields: ordered, field: 'orderedBy', files: []}
     },
   },

@@ -1,17 +1,17 @@
 // Test fixtures that create findings, engagements and audit plans to which compliance rules apply.
 import type {ExecutionContext} from 'ava'
 import {newId} from '#lib'
-import {createLinkedForm} from '../../duties/linked-form.ts'
+import {createFormSubmitterForLink} from '../../duties/linked-form.ts'
 import {buildCsvUploads, findingImportCsvHeader, pastFieldworkStartInput} from '../moving-in/audit.ts'
-import type {auditOffice, Staff} from './audit-office.ts'
-import {paperApprovalInput, scan, setUpAuditUnitWithDraftPlan, submitWithScan} from './audit-paper.ts'
-import {postAccepted, readPageJson} from './audit-plans.ts'
+import type {Staff, setUpAuditOffice} from './audit-office.ts'
+import {paperApprovalInput, sampleScanUpload, setUpAuditUnitWithDraftPlan, submitWithScan} from './audit-paper.ts'
+import {postAndAssertAccepted, readPageJson} from './audit-plans.ts'
 import {writeFixture} from './findings.ts'
 
-type Office = Awaited<ReturnType<typeof auditOffice>>
+type Office = Awaited<ReturnType<typeof setUpAuditOffice>>
 
-export const treasury = 'สำนักงานคลังจังหวัดมุกดาหาร'
-export const evidenceUploads = [{...scan, field: 'files'}]
+export const treasuryOfficeName = 'สำนักงานคลังจังหวัดมุกดาหาร'
+export const evidenceUploads = [{...sampleScanUpload, field: 'files'}]
 export const verificationInput = (onDay: string) => ({outcome: 'verified', onDay, words: 'ตรวจหลักฐานแล้ว'})
 
 /**
@@ -21,7 +21,7 @@ export const verificationInput = (onDay: string) => ({outcome: 'verified', onDay
 export const buildChiefAuditorContext = (t: ExecutionContext, {deps, chief}: Office) => ({
   deps,
   owner: chief.client,
-  form: (href: string) => createLinkedForm(t, chief.client, href),
+  form: (href: string) => createFormSubmitterForLink(t, chief.client, href),
 })
 
 /**
@@ -31,7 +31,7 @@ export const buildChiefAuditorContext = (t: ExecutionContext, {deps, chief}: Off
 export async function importFindings(t: ExecutionContext, {chief}: Office, lastFollowUps: string[]) {
   const lines = lastFollowUps.map(
     (day, index) =>
-      `${treasury},เรื่องที่ ${index + 1},มห 0017.5/20,3/3/2568,ขาดใบเสร็จ,จัดหาให้ครบ,สูง,31/3/2570,20/3/2568,${day},กำลังแก้ไข`,
+      `${treasuryOfficeName},เรื่องที่ ${index + 1},มห 0017.5/20,3/3/2568,ขาดใบเสร็จ,จัดหาให้ครบ,สูง,31/3/2570,20/3/2568,${day},กำลังแก้ไข`,
   )
   const {location} = await submitWithScan(
     chief.client,
@@ -50,7 +50,7 @@ export async function setUpEngagementStartedOnPaper(t: ExecutionContext, dates: 
   const office = await setUpAuditUnitWithDraftPlan(t)
   const {chief, plan, record, auditors} = office
   await record(`${plan}/from-paper`, paperApprovalInput)
-  const engagement = await postAccepted(
+  const engagement = await postAndAssertAccepted(
     t,
     chief,
     (await readPageJson(chief, '/audit/engagements')).unopened[0].open.action,
@@ -69,7 +69,7 @@ export const addFormerTreasuryPosting = ({deps, id}: Office, {caller}: Staff) =>
       .executeTakeFirstOrThrow()
     await db
       .updateTable('officialPosting')
-      .set({unitId: id(treasury)})
+      .set({unitId: id(treasuryOfficeName)})
       .where('id', '=', posting.id)
       .execute()
     await db

@@ -6,7 +6,7 @@ import {
   extractFormErrors,
   idFromPath,
   instructionDecisionInput,
-  postAccepted,
+  postAndAssertAccepted,
   readPageJson,
 } from './audit-plans.ts'
 import {setUpOpenedEngagement} from './engagements.ts'
@@ -24,7 +24,7 @@ const evidence = {field: 'files', name: 'หลักฐาน.txt', bytes: Buff
  * Sets up an engagement with its users: the auditors, the auditees, the governor, and three users outside the team and
  * the agency.
  */
-export async function engagementOffice(t: ExecutionContext) {
+export async function setUpEngagementWithUsers(t: ExecutionContext) {
   const office = await setUpOpenedEngagement(t)
   const {staff, agency, engagement, deps, chief} = office
   const people = {
@@ -42,7 +42,7 @@ export async function engagementOffice(t: ExecutionContext) {
   return {...office, people, made}
 }
 
-export type EngagementOffice = Awaited<ReturnType<typeof engagementOffice>>
+export type EngagementOffice = Awaited<ReturnType<typeof setUpEngagementWithUsers>>
 export type EngagementUser = keyof EngagementOffice['people']
 
 /** Follows a link on a page to a form and submits it, with the form's own version and hidden fields. */
@@ -58,7 +58,7 @@ export async function submitLinkedForm(
   const unseen = Object.fromEntries(
     (hidden ?? []).map((each: {name: string; value: string}) => [each.name, each.value]),
   )
-  return postAccepted(t, who, action, {...unseen, version: String(form.version ?? 0), ...typed})
+  return postAndAssertAccepted(t, who, action, {...unseen, version: String(form.version ?? 0), ...typed})
 }
 
 /** Presses a button that asks for confirmation. */
@@ -69,7 +69,7 @@ const press = (
 ): Promise<string> =>
   button === null
     ? (t.fail('the page shows no button') as never)
-    : postAccepted(t, who, button.action, {version: String(button.form.version ?? 0)})
+    : postAndAssertAccepted(t, who, button.action, {version: String(button.form.version ?? 0)})
 
 /** Takes the next step that the engagement's page offers, and asserts that nothing blocks it. */
 const go = async (t: ExecutionContext, who: Staff, engagement: string, typed: Record<string, string>) => {
@@ -165,13 +165,13 @@ async function writePaper(t: ExecutionContext, {chief, auditor, peer}: Engagemen
   })
   const version = async () => String((await readPageJson(auditor, paper)).version)
   const drawn = {population: 'numbers', count: '120', lines: '', column: '', method: 'random', size: '5', seed: ''}
-  await postAccepted(t, auditor, `${paper}/sample`, {...drawn, version: await version()})
+  await postAndAssertAccepted(t, auditor, `${paper}/sample`, {...drawn, version: await version()})
   const bytes = Buffer.from('%PDF-1.4\n1 0 obj<<>>endobj\ntrailer<<>>\n%%EOF')
   t.is((await auditor.client.upload(`${paper}/evidence`, {}, {field: 'file', name: 'ก.pdf', bytes})).status, 303)
-  await postAccepted(t, auditor, `${paper}/signature`, {version: await version()})
+  await postAndAssertAccepted(t, auditor, `${paper}/signature`, {version: await version()})
   t.is((await auditor.client.post(`${paper}/review`, {version: await version(), note: ''})).status, 403)
   t.is((await peer.client.get(paper)).status, 200)
-  await postAccepted(t, chief, `${paper}/review`, {version: await version(), note: ''})
+  await postAndAssertAccepted(t, chief, `${paper}/review`, {version: await version(), note: ''})
   return paper
 }
 
@@ -200,7 +200,7 @@ async function answerAndReport(t: ExecutionContext, office: EngagementOffice) {
     byWhen: '',
   })
   const returned = await propose(t, office)
-  await postAccepted(t, governor, `${returned}/signature`, {
+  await postAndAssertAccepted(t, governor, `${returned}/signature`, {
     ...approveInput,
     outcome: 'return',
     words: 'ระบุจำนวนเงิน',
@@ -219,7 +219,7 @@ const propose = async (t: ExecutionContext, {people: {chief}, engagement}: Engag
   submitLinkedForm(t, chief, (await readPageJson(chief, `${engagement}/report`)).propose, {route: 'governor', note: ''})
 
 const decide = (t: ExecutionContext, {people: {governor}, made}: EngagementOffice) =>
-  postAccepted(t, governor, `${made.decision}/signature`, instructionDecisionInput)
+  postAndAssertAccepted(t, governor, `${made.decision}/signature`, instructionDecisionInput)
 
 async function followUpAndClose(t: ExecutionContext, {people, engagement, made}: EngagementOffice) {
   const {chief, auditor, contact} = people

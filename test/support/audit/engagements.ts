@@ -1,18 +1,18 @@
 import type {ExecutionContext} from 'ava'
-import {approveInput, planItemInput, postAccepted, readPageJson, setUpAuditPlanning} from './audit-plans.ts'
+import {approveInput, planItemInput, postAndAssertAccepted, readPageJson, setUpAuditPlanning} from './audit-plans.ts'
 
 /** A year's plan, approved by the governor, with one audit of an agency that nobody has opened yet. */
 export async function setUpApprovedPlan(t: ExecutionContext, options: {today?: string} = {}) {
   const office = await setUpAuditPlanning(t, options)
   const {chief, governor, plan, agency, auditors, road} = office
-  await postAccepted(
+  await postAndAssertAccepted(
     t,
     chief,
     `${plan}/items`,
     planItemInput({agency, auditors}, {auditableId: road.split('/').at(-1) ?? ''}),
   )
   const paper = await office.propose()
-  await postAccepted(t, governor, `${paper}/signature`, approveInput)
+  await postAndAssertAccepted(t, governor, `${paper}/signature`, approveInput)
   return office
 }
 
@@ -20,7 +20,7 @@ export async function setUpApprovedPlan(t: ExecutionContext, options: {today?: s
 export async function setUpOpenedEngagement(t: ExecutionContext, options: {today?: string} = {}) {
   const office = await setUpApprovedPlan(t, options)
   const list = await readPageJson(office.chief, '/audit/engagements?year=2571')
-  const engagement = await postAccepted(t, office.chief, list.unopened[0].open.action)
+  const engagement = await postAndAssertAccepted(t, office.chief, list.unopened[0].open.action)
   return {...office, engagement}
 }
 

@@ -5,8 +5,8 @@ import {openSpecialEngagement} from '#modules/audit/fieldwork/engagement/engagem
 import {engagements} from '#modules/audit/fieldwork/engagement/engagement.store.ts'
 import type {EngagementTable, FindingTable} from '#modules/audit/tables.ts'
 import {consoleCaller} from '../console.ts'
-import {auditOffice, type Staff} from './audit-office.ts'
-import {postAccepted} from './audit-plans.ts'
+import {type Staff, setUpAuditOffice} from './audit-office.ts'
+import {postAndAssertAccepted} from './audit-plans.ts'
 
 /** Builds the form fields of a complete finding. `more` overrides single values. */
 export const findingInput = (agencyId: string, more: Record<string, string | string[]> = {}) => ({
@@ -45,7 +45,7 @@ export async function setUpAuditInFieldwork(
   t: ExecutionContext,
   {today, kind = 'compliance', ...changes}: {today?: string} & Partial<EngagementTable> = {},
 ) {
-  const office = await auditOffice(t, today === undefined ? {} : {today})
+  const office = await setUpAuditOffice(t, today === undefined ? {} : {today})
   const {deps, chief, auditor, id, unit} = office
   const agency = id('สำนักงานคลังจังหวัดมุกดาหาร')
   const input = {title: 'ตรวจสอบการเบิกจ่าย', agencyId: agency, specialReason: 'สั่งตรวจ', personDays: 20}
@@ -79,7 +79,7 @@ export async function setUpAuditInFieldwork(
    * @returns The finding's path.
    */
   const add = (more: Record<string, string | string[]> = {}) =>
-    postAccepted(t, auditor, `${path}/findings`, findingInput(agency, more))
+    postAndAssertAccepted(t, auditor, `${path}/findings`, findingInput(agency, more))
   const rowOf = (findingPath: string): Promise<FindingTable> =>
     deps.db
       .selectFrom('finding')

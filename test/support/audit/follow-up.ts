@@ -1,7 +1,7 @@
 import type {ExecutionContext} from 'ava'
 import {transact} from '#core'
 import {issueFindings} from '#modules/audit/follow-up/finding/draft/draft.actions.ts'
-import {postAccepted} from './audit-plans.ts'
+import {postAndAssertAccepted} from './audit-plans.ts'
 import {setUpAuditInFieldwork} from './findings.ts'
 
 /** An audited agency with its contact and its head, and the head of another agency. */
@@ -27,8 +27,8 @@ export async function setUpAuditedAgency(
   }
   /** Answers a finding as the contact and confirms the answer as the head. */
   const answered = async (finding: string) => {
-    await postAccepted(t, contact, `/audits/findings/${finding}/response`, findingResponseInput())
-    await postAccepted(t, head, `/audits/findings/${finding}/confirmation`, {version: '1'})
+    await postAndAssertAccepted(t, contact, `/audits/findings/${finding}/response`, findingResponseInput())
+    await postAndAssertAccepted(t, head, `/audits/findings/${finding}/confirmation`, {version: '1'})
   }
   return {...office, contact, head, stranger, issued, answered}
 }

@@ -2,7 +2,7 @@
 
 import {type Deps, insertMany} from '#core'
 import {newId} from '#lib'
-import {type LedgerKind, ledgerFields, totalField} from '#modules/audit/analytics/ledger/ledger.ts'
+import {getLedgerReconciliationField, type LedgerKind, ledgerFields} from '#modules/audit/analytics/ledger/ledger.ts'
 import type {LedgerRowTable, LedgerTable} from '#modules/audit/analytics/ledger/tables.ts'
 
 export type TestLedgerRow = Partial<Pick<LedgerRowTable, (typeof ledgerFields)[number] | 'unread'>>
@@ -16,7 +16,7 @@ export async function insertTestLedger(
 ): Promise<LedgerTable> {
   const fields = ledgerFields.filter((field) => rows.some((row) => field in row))
   const days = rows.flatMap(({day}) => day ?? []).sort()
-  const total = rows.reduce((sum, row) => sum + (row[totalField(fields)] ?? 0), 0)
+  const total = rows.reduce((sum, row) => sum + (row[getLedgerReconciliationField(fields)] ?? 0), 0)
   const ledger: LedgerTable = {
     id: newId(),
     engagementId: engagement.id,

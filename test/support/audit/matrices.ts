@@ -1,10 +1,10 @@
 import type {ExecutionContext} from 'ava'
 import {engagements} from '#modules/audit/fieldwork/engagement/engagement.store.ts'
 import type {EngagementTable} from '#modules/audit/tables.ts'
-import {postAccepted, readPageJson} from './audit-plans.ts'
+import {postAndAssertAccepted, readPageJson} from './audit-plans.ts'
 import {setUpEngagementWithTeam, writeEngagementFixture} from './programmes.ts'
 
-type Who = Parameters<typeof postAccepted>[1]
+type Who = Parameters<typeof postAndAssertAccepted>[1]
 type Link = {label: string; href: string}
 
 export type MatrixRowJson = {
@@ -63,7 +63,7 @@ export async function setUpEngagementWithRiskMatrix(
      */
     async add(more: Record<string, string | string[]> = {}, who: Who = aide): Promise<string> {
       const known = (await rows()).map(({id}) => id)
-      await postAccepted(t, who, `${matrix}/rows`, matrixRowInput(more))
+      await postAndAssertAccepted(t, who, `${matrix}/rows`, matrixRowInput(more))
       return (await rows()).find(({id}) => !known.includes(id))?.href ?? ''
     },
     /**
@@ -72,12 +72,12 @@ export async function setUpEngagementWithRiskMatrix(
      */
     async programme(): Promise<void> {
       const ids = (await rows()).filter(({procedures}) => procedures.length === 0).map(({id}) => id)
-      await postAccepted(t, aide, `${matrix}/tests`, {ids, officialId: aideId})
+      await postAndAssertAccepted(t, aide, `${matrix}/tests`, {ids, officialId: aideId})
     },
     async approve(reviewer: Who = head): Promise<void> {
-      await postAccepted(t, aide, `${base}/submission`)
+      await postAndAssertAccepted(t, aide, `${base}/submission`)
       const {hidden} = await readPageJson(reviewer, `${base}/review`)
-      await postAccepted(t, reviewer, `${base}/review`, {content: hidden[0].value, note: ''})
+      await postAndAssertAccepted(t, reviewer, `${base}/review`, {content: hidden[0].value, note: ''})
     },
     bring: (more: Partial<EngagementTable>, id = engagement) =>
       writeEngagementFixture(deps, async (tx) => engagements.update(tx, await engagements.locked(tx, id, null), more)),

@@ -1,7 +1,7 @@
 // Generates a year of clean payments with deliberately planted anomalies, and lists the lines that each ledger test
 // must flag.
 import type {TestKind} from '#modules/audit/analytics/analysis/analysis.ts'
-import {addDays, isWorkingDay, shippedCalendar, weekdayOf} from '#thai'
+import {addDays, buildDefaultHolidayCalendar, isWorkingDay, weekdayOf} from '#thai'
 
 export type Payment = {
   number: string
@@ -16,7 +16,7 @@ export type Payment = {
 
 export const unreadableAmountText = 'ดูเอกสารแนบ'
 
-const calendar = shippedCalendar()
+const calendar = buildDefaultHolidayCalendar()
 const year = Array.from({length: 365}, (_, step) => addDays('2025-10-01', step))
 const workingDays = year.filter((day) => isWorkingDay(day, calendar) !== false)
 const golden = (Math.sqrt(5) - 1) / 2

@@ -10,7 +10,7 @@ import {engagements} from '#modules/audit/fieldwork/engagement/engagement.store.
 import {advanceEngagement} from '#modules/audit/fieldwork/engagement/step.actions.ts'
 import {type Client, serve, testDeps} from '../app.ts'
 import {consoleCaller} from '../console.ts'
-import {person} from '../people.ts'
+import {createTestPerson} from '../people.ts'
 import {insertTestOfficial} from '../personnel/officials.ts'
 import {insertExampleUnits} from '../personnel/province.ts'
 
@@ -69,7 +69,7 @@ const join = (deps: Deps, engagementId: string, officialId: string, role: 'lead'
 
 /** Creates a user who is the external peer reviewer of one engagement. */
 export async function createPeerReviewer(deps: Deps, client: Client, engagementId: string) {
-  const made = await person(deps, {name: 'ผู้สอบทานจากนครพนม'})
+  const made = await createTestPerson(deps, {name: 'ผู้สอบทานจากนครพนม'})
   await writeEngagementFixture(deps, async (tx) => {
     await tx.db
       .insertInto('roleGrant')
@@ -143,7 +143,7 @@ export async function setUpEngagementWithTeam(t: ExecutionContext, {today, alone
   const nobody = await serve(t, deps)
   const staff = async (role: Role | null, name: string, where: {unitId?: string; officialId?: string} = {}) => {
     const {unitId = id('จังหวัดมุกดาหาร'), officialId = null} = where
-    const made = await person(deps, {roles: role ? [role] : [], unitId, officialId, name})
+    const made = await createTestPerson(deps, {roles: role ? [role] : [], unitId, officialId, name})
     return {...made, client: nobody.as(made.cookie)}
   }
   const headId = await insertTestOfficial(deps, unit, {firstName: 'นภา', surname: 'ใจกล้า'})

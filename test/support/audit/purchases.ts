@@ -6,8 +6,8 @@ import {
   type ApprovalKind,
   type ApprovalRequest,
   type ApprovalResult,
+  type ApprovalRouteTemplate,
   approvalSubmitterPermissions,
-  type RouteTemplate,
 } from '#services/approvals'
 import type {RouteStep} from '#services/approvals/approval-request.ts'
 
@@ -24,7 +24,7 @@ export type FakePurchases = {
 
 const opinion = (office: RouteStep['office']): RouteStep => ({office, kind: 'opinion'})
 const governor: RouteStep = {office: 'governor', kind: 'decision'}
-const route = (id: string, ...steps: RouteStep[]): RouteTemplate => ({id, label: 'audit.route.governor', steps})
+const route = (id: string, ...steps: RouteStep[]): ApprovalRouteTemplate => ({id, label: 'audit.route.governor', steps})
 
 const usualRoutes: ApprovalKind['routes'] = [
   route('governor', governor),

@@ -1,7 +1,7 @@
 import type {ExecutionContext} from 'ava'
 import {newId} from '#lib'
 import type {EngagementTable} from '#modules/audit/tables.ts'
-import {postAccepted} from './audit-plans.ts'
+import {postAndAssertAccepted} from './audit-plans.ts'
 import {setUpAuditInFieldwork, writeFixture} from './findings.ts'
 
 /** An engagement ready for its report: its objective has a conclusion, and the agency has answered its one finding. */
@@ -48,6 +48,10 @@ export async function writeAndSubmitReport(
   {auditor, chief, report}: EngagementReadyForReport,
   version = '0',
 ) {
-  await postAccepted(t, auditor, `${report}/edit`, {summary: 'พบการเบิกจ่ายไม่มีหลักฐาน', rating: 'ควรปรับปรุง', version})
-  return postAccepted(t, chief, `${report}/proposal`, {route: 'governor', note: ''})
+  await postAndAssertAccepted(t, auditor, `${report}/edit`, {
+    summary: 'พบการเบิกจ่ายไม่มีหลักฐาน',
+    rating: 'ควรปรับปรุง',
+    version,
+  })
+  return postAndAssertAccepted(t, chief, `${report}/proposal`, {route: 'governor', note: ''})
 }

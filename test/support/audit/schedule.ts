@@ -1,6 +1,13 @@
 import type {ExecutionContext} from 'ava'
 import {insertTestOfficial} from '../personnel/officials.ts'
-import {approveInput, idFromPath, planItemInput, postAccepted, readPageJson, setUpAuditPlanning} from './audit-plans.ts'
+import {
+  approveInput,
+  idFromPath,
+  planItemInput,
+  postAndAssertAccepted,
+  readPageJson,
+  setUpAuditPlanning,
+} from './audit-plans.ts'
 import {setUpOpenedEngagement} from './engagements.ts'
 
 /** Builds the form fields that assign an auditor to work in the schedule. */
@@ -28,10 +35,10 @@ export async function setUpUnscheduledEngagement(t: ExecutionContext, options: {
   const second = await own(auditor)
   const what = `engagement.${idFromPath(engagement)}`
   const place = (officialId: string, more: Record<string, string | string[]> = {}) =>
-    postAccepted(t, chief, '/audit/schedule/slots', scheduleSlotInput(what, officialId, more))
+    postAndAssertAccepted(t, chief, '/audit/schedule/slots', scheduleSlotInput(what, officialId, more))
   /** Opens a further engagement outside the plan. */
   const special = async (title: string) => {
-    const made = await postAccepted(t, chief, '/audit/engagements', {
+    const made = await postAndAssertAccepted(t, chief, '/audit/engagements', {
       title,
       agencyId: office.agency,
       kind: 'special',
@@ -89,7 +96,7 @@ export async function setUpUnscheduledAuditPlan(
   for (let at = 0; at < size.items; at++) {
     const agency = at === 0 ? office.agency : (agencies[at % agencies.length] ?? '')
     const team = [0, 1].map((next) => auditors[(at + next) % auditors.length] ?? '')
-    await postAccepted(
+    await postAndAssertAccepted(
       t,
       chief,
       `${plan}/items`,
@@ -105,7 +112,7 @@ export async function setUpUnscheduledAuditPlan(
       ),
     )
   }
-  await postAccepted(t, governor, `${await office.propose()}/signature`, approveInput)
+  await postAndAssertAccepted(t, governor, `${await office.propose()}/signature`, approveInput)
   return {...office, agencies}
 }
 

@@ -5,15 +5,15 @@ import {openSpecialEngagement} from '#modules/audit/fieldwork/engagement/engagem
 import {engagements} from '#modules/audit/fieldwork/engagement/engagement.store.ts'
 import type {EngagementTable} from '#modules/audit/fieldwork/engagement/tables.ts'
 import {consoleCaller} from '../console.ts'
-import {person} from '../people.ts'
-import {auditOffice, type Staff} from './audit-office.ts'
+import {createTestPerson} from '../people.ts'
+import {type Staff, setUpAuditOffice} from './audit-office.ts'
 
 /**
  * Sets up an engagement in fieldwork with two auditors on its team, and functions to write, sign and review its working
  * papers.
  */
 export async function workingPaperOffice(t: ExecutionContext, options: {today?: string} = {}) {
-  const office = await auditOffice(t, options)
+  const office = await setUpAuditOffice(t, options)
   const {deps, id, unit, chief, auditor} = office
   const engagementId = await createEngagementInState(deps, unit, id('สำนักงานคลังจังหวัดมุกดาหาร'), 'fieldwork')
   for (const {caller} of [chief, auditor]) await join(deps, engagementId, caller.actor.officialId ?? '')
@@ -99,7 +99,7 @@ const join = (deps: Deps, engagementId: string, officialId: string) =>
 
 /** Creates a user from another province who is the peer reviewer of one engagement. */
 export async function createExternalPeer(deps: Deps, engagementId: string, client: Staff['client']): Promise<Staff> {
-  const {accountId} = await person(deps, {name: 'ผู้ตรวจสอบจังหวัดอื่น'})
+  const {accountId} = await createTestPerson(deps, {name: 'ผู้ตรวจสอบจังหวัดอื่น'})
   const now = deps.clock.now()
   await deps.db
     .insertInto('roleGrant')

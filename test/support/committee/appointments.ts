@@ -1,5 +1,5 @@
 import type {ExecutionContext} from 'ava'
-import {createLinkedForm} from '../../duties/linked-form.ts'
+import {createFormSubmitterForLink} from '../../duties/linked-form.ts'
 import {committeeWithMembers} from './meetings.ts'
 
 type Fields = Record<string, string | string[]>
@@ -19,7 +19,12 @@ export async function setUpEmptyCommittee(t: ExecutionContext, kind = 'ocsc-subc
       ...(href.includes('=elected') && {ministry: `กระทรวงที่ ${count}`}),
       ...(href.includes('=expert') && {fields: ['law'], otherCommittees: '0'}),
     }
-    await createLinkedForm(t, owner, `${href}&way=person`).send({name, fromDay: '2026-01-01', ...details, ...fields})
+    await createFormSubmitterForLink(t, owner, `${href}&way=person`).send({
+      name,
+      fromDay: '2026-01-01',
+      ...details,
+      ...fields,
+    })
     const {id} = await deps.db
       .selectFrom('committeeMember')
       .select('id')
@@ -34,6 +39,7 @@ export async function setUpEmptyCommittee(t: ExecutionContext, kind = 'ocsc-subc
     path,
     appointAt,
     appoint: (capacity: string, fields?: Fields) => appointAt(`${path}/members/new?capacity=${capacity}`, fields),
-    end: (seat: string, lastDay: string) => createLinkedForm(t, owner, `${seat}/end`).send({lastDay, reason: 'ลาออก'}),
+    end: (seat: string, lastDay: string) =>
+      createFormSubmitterForLink(t, owner, `${seat}/end`).send({lastDay, reason: 'ลาออก'}),
   }
 }

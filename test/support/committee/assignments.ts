@@ -1,11 +1,11 @@
 import type {ExecutionContext} from 'ava'
 import type {Role} from '#core'
 import type {Client} from '../app.ts'
-import {person} from '../people.ts'
-import {agendaItemInput, meetingCalledForToday, postAcceptedForm} from './meetings.ts'
+import {createTestPerson} from '../people.ts'
+import {agendaItemInput, postAcceptedForm, setUpMeetingForToday} from './meetings.ts'
 
-export const treasury = 'สำนักงานคลังจังหวัดมุกดาหาร'
-export const resolutionTaskInput = {what: 'สำรวจครุภัณฑ์ที่ชำรุด', who: treasury, dueOn: '29/1/2570'}
+export const treasuryOfficeName = 'สำนักงานคลังจังหวัดมุกดาหาร'
+export const resolutionTaskInput = {what: 'สำรวจครุภัณฑ์ที่ชำรุด', who: treasuryOfficeName, dueOn: '29/1/2570'}
 
 /** Sets up an ended meeting with one resolution, and accounts for the treasury's head and contact. */
 export async function setUpMeetingWithResolution(
@@ -13,7 +13,7 @@ export async function setUpMeetingWithResolution(
   more: Record<string, string> = {},
   kind?: string,
 ) {
-  const office = await meetingCalledForToday(t, {items: [agendaItemInput({kind: '', ...more})], ...(kind && {kind})})
+  const office = await setUpMeetingForToday(t, {items: [agendaItemInput({kind: '', ...more})], ...(kind && {kind})})
   const {deps, secretary, meeting, nobody, committeeId} = office
   const item = office.items[0] ?? ''
   await postAcceptedForm(t, secretary, `${meeting}/opening`)
@@ -21,9 +21,9 @@ export async function setUpMeetingWithResolution(
   await postAcceptedForm(t, secretary, `${item}/resolution`, {way: 'assent', text: 'เห็นชอบแผนจำหน่ายพัสดุ'})
   await postAcceptedForm(t, secretary, `${meeting}/ending`)
   const units = await deps.db.selectFrom('unit').select(['id', 'name']).execute()
-  const treasuryId = units.find(({name}) => name === treasury)?.id ?? ''
+  const treasuryId = units.find(({name}) => name === treasuryOfficeName)?.id ?? ''
   const staff = async (role: Role, name: string, unitId = treasuryId) => {
-    const {cookie, accountId} = await person(deps, {roles: [role], unitId, name})
+    const {cookie, accountId} = await createTestPerson(deps, {roles: [role], unitId, name})
     return {...nobody.as(cookie), accountId}
   }
   return {

@@ -1,7 +1,7 @@
 import type {ExecutionContext} from 'ava'
 import {fixedDateClock} from '#lib'
 import {bangkokInstant} from '#thai'
-import {agendaItemInput, meetingCalledForToday, postAcceptedForm} from './meetings.ts'
+import {agendaItemInput, postAcceptedForm, setUpMeetingForToday} from './meetings.ts'
 
 export const motionText = 'อนุมัติให้ย้ายนายดำ'
 
@@ -11,7 +11,7 @@ export async function setUpMeetingWithManualClock(
   items = [agendaItemInput({proposal: motionText})],
   there = 6,
 ) {
-  const office = await meetingCalledForToday(t, {items, there: 0})
+  const office = await setUpMeetingForToday(t, {items, there: 0})
   const {deps, secretary, meeting, members} = office
   let now = 0
   const at = (hour: string) => {

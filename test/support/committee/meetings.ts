@@ -3,7 +3,7 @@ import {type Deps, transact} from '#core'
 import {newId} from '#lib'
 import {type Client, serve, testDeps} from '../app.ts'
 import {consoleCaller} from '../console.ts'
-import {person} from '../people.ts'
+import {createTestPerson} from '../people.ts'
 import {seedTestUnits} from '../personnel/units.ts'
 import {insertTestCommittee, insertTestMember} from './committees.ts'
 
@@ -18,7 +18,7 @@ export async function committeeWithMembers(
   const {units} = await seedTestUnits(deps)
   const unitId = units.find(({kind: each}) => each === 'province')?.id ?? units[0]?.id ?? ''
   const client = await serve(t, deps)
-  const secretary = await person(deps, {roles: ['committee-secretary'], unitId, name: 'นางเลขา ถนัดจด'})
+  const secretary = await createTestPerson(deps, {roles: ['committee-secretary'], unitId, name: 'นางเลขา ถนัดจด'})
   const committeeId = await insertTestCommittee(deps, unitId, {kind})
   const names = ['นายสมชาย ใจดี', 'นายวีระ กล้าหาญ', 'นางสาวมาลี รักไทย', 'นายปิติ ยินดี', 'นางชูใจ เลิศล้ำ', 'นายมานะ อดทน']
   const seats: Member[] = []
@@ -43,7 +43,7 @@ export async function seatTestMember(
   {committeeId, name, capacity, unitId}: Seat,
   who?: {accountId: string; cookie: string},
 ): Promise<Member> {
-  const {accountId, cookie} = who ?? (await person(deps, {name}))
+  const {accountId, cookie} = who ?? (await createTestPerson(deps, {name}))
   const grantId = newId()
   const now = deps.clock.now()
   await transact(deps, await consoleCaller(deps), async (tx) => {
@@ -112,7 +112,7 @@ export const agendaItemInput = (more: Record<string, string> = {}) => ({
  * Sets up a meeting for today whose notice has been sent. `items` go into part four of the agenda, and `there` is the
  * number of members recorded as present.
  */
-export async function meetingCalledForToday(
+export async function setUpMeetingForToday(
   t: ExecutionContext,
   {
     items = [agendaItemInput()],

@@ -1,6 +1,6 @@
 import type {ExecutionContext} from 'ava'
 import {newId} from '#lib'
-import {type Colleague, docketOffice} from '../integrity/dockets.ts'
+import {docketOffice, type TestOfficialClient} from '../integrity/dockets.ts'
 import {insertTestCommittee, insertTestMember} from './committees.ts'
 import {postAcceptedForm} from './meetings.ts'
 
@@ -14,7 +14,7 @@ export async function subcommitteeOffice(t: ExecutionContext) {
   const committeeId = await insertTestCommittee(deps, province)
   const secretary = await colleague('เลขา ถนัดจด', ['committee-secretary'])
 
-  async function seat(who: Colleague, capacity = 'elected') {
+  async function seat(who: TestOfficialClient, capacity = 'elected') {
     const {accountId, officialId, name} = who
     const grantId = newId()
     const scope = {
@@ -93,7 +93,7 @@ export async function subcommitteeOffice(t: ExecutionContext) {
         for (const {memberId} of members) await postAcceptedForm(t, secretary, `${path}/arrivals`, {memberId})
         await postAcceptedForm(t, secretary, `${path}/opening`)
       },
-      async resolve(item: string, vote: Record<string, string> = {}, by: Colleague = secretary) {
+      async resolve(item: string, vote: Record<string, string> = {}, by: TestOfficialClient = secretary) {
         await postAcceptedForm(t, by, `${item}/opening`)
         await postAcceptedForm(t, by, `${item}/resolution`, {way: 'assent', text: 'ให้ลงโทษไล่ออกจากราชการ', ...vote})
       },

@@ -1,5 +1,5 @@
 import type {Deps} from '#core'
-import {lawNumbers, loadBuiltInRuleCatalogue, runComplianceCheck} from '#modules/compliance'
+import {loadBuiltInRuleCatalogue, loadRuleParametersAndEvaluator, runComplianceCheck} from '#modules/compliance'
 import {splitByOccurrence} from '#modules/compliance/occurrences.ts'
 import {listRuleSubjects} from '#modules/compliance/rule-subject.ts'
 import type {Client} from '../app.ts'
@@ -10,7 +10,7 @@ export async function evaluateRuleOnDays(deps: Deps, rule: string, ...days: stri
   const {name} = loaded.subject
   const all = listRuleSubjects(deps.modules)
   const ruleSubject = all.find(({duty}) => duty?.rule === rule) ?? all.find(({subject}) => subject.name === name)!
-  const {evaluate} = await lawNumbers(deps, rule)
+  const {evaluate} = await loadRuleParametersAndEvaluator(deps, rule)
   const outcomes = []
   for (const day of days)
     for (const record of await ruleSubject.facts(deps, {after: null, limit: 10}, day))

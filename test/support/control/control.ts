@@ -1,7 +1,7 @@
 import type {ExecutionContext} from 'ava'
 import {translator} from '#core'
 import type {ControlPageSection} from '#modules/control/page.ts'
-import type {auditOffice, Staff} from '../audit/audit-office.ts'
+import type {Staff, setUpAuditOffice} from '../audit/audit-office.ts'
 
 export const agencyNames = ['สำนักงานคลังจังหวัดมุกดาหาร', 'สำนักงานที่ดินจังหวัดมุกดาหาร', 'สำนักงานประมงจังหวัดมุกดาหาร']
 
@@ -39,7 +39,10 @@ export const readControlSection = async (who: Staff, address: string, id: string
   (await readControlPage(who, address)).sections.find((section: ControlPageSection) => section.id === id)
 
 /** Adds the internal control secretary and the heads of three agencies to an audit office. */
-export async function controlOffice(t: ExecutionContext, office: Awaited<ReturnType<typeof auditOffice>>) {
+export async function setUpInternalControlOffice(
+  t: ExecutionContext,
+  office: Awaited<ReturnType<typeof setUpAuditOffice>>,
+) {
   const {staff, id, deps, governor, auditor, chief} = office
   const secretary = await staff('control-secretary', 'เลขานุการ')
   const heads: Staff[] = []

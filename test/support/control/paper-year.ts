@@ -1,7 +1,7 @@
 import type {ExecutionContext} from 'ava'
-import {auditOffice} from '../audit/audit-office.ts'
+import {setUpAuditOffice} from '../audit/audit-office.ts'
 import {sendWithScan} from '../performance/paper-rounds.ts'
-import {controlOffice, readControlSection} from './control.ts'
+import {readControlSection, setUpInternalControlOffice} from './control.ts'
 
 export const plannedRiskInput = {
   kind: 'corruption',
@@ -19,7 +19,7 @@ export const riskResultInput = {progress: 'done', progressWords: 'ดำเน�
  * Sets up an office on 1 December 2026 whose governor signs on paper, with an empty draft of the risk plan for 2570.
  */
 export async function setUpRiskPlanForPaperSigning(t: ExecutionContext) {
-  const office = await controlOffice(t, await auditOffice(t, {today: '2026-12-01'}))
+  const office = await setUpInternalControlOffice(t, await setUpAuditOffice(t, {today: '2026-12-01'}))
   const {deps, secretary, send} = office
   const owner = secretary.client
   const plan = await send(secretary, '/duties/control/plans/new', {fiscalYear: '2570'})

@@ -8,7 +8,7 @@ import type {MatterTable} from '#modules/damrongtham/matter/tables.ts'
 import {demo as storeExampleSettings} from '../../../src/example/settings.ts'
 import {type Client, serve, testDeps} from '../app.ts'
 import {consoleCaller} from '../console.ts'
-import {person} from '../people.ts'
+import {createTestPerson} from '../people.ts'
 import {seedTestUnits} from '../personnel/units.ts'
 
 export const samplePetitioner: PetitionerIdentity = {
@@ -34,7 +34,7 @@ const usual = {
 } as const
 
 /** A province with its Damrongtham centre, and the contact of one district. */
-export async function centreOffice(t: ExecutionContext) {
+export async function setUpDamrongthamCentre(t: ExecutionContext) {
   const deps = await testDeps(t)
   const {named} = await seedTestUnits(deps)
   const province = named('จังหวัดมุกดาหาร').id
@@ -42,7 +42,8 @@ export async function centreOffice(t: ExecutionContext) {
   const nobody = await serve(t, deps)
   const bySystem = async <T>(act: (tx: Tx) => Promise<T>) => transact(deps, await consoleCaller(deps), act)
   await storeExampleSettings(deps)
-  const as = async (role: Role, unitId = province) => nobody.as((await person(deps, {roles: [role], unitId})).cookie)
+  const as = async (role: Role, unitId = province) =>
+    nobody.as((await createTestPerson(deps, {roles: [role], unitId})).cookie)
   const head = await as('centre-head')
   const officer = await as('centre-officer')
   const chief = await as('head-of-office')

@@ -1,12 +1,13 @@
 import type {ExecutionContext} from 'ava'
 import type {Deps} from '#core'
-import {counterTasks} from '#modules/damrongtham/counter/tasks.ts'
+import {loadDisputeAndPermitTasks} from '#modules/damrongtham/counter/tasks.ts'
 import {depsWithDatabase, serve} from '../app.ts'
-import {person} from '../people.ts'
+import {createTestPerson} from '../people.ts'
 
 type Office = {deps: Deps; province: string}
 
-const officerOf = (deps: Deps, {province}: Office) => person(deps, {roles: ['centre-officer'], unitId: province})
+const officerOf = (deps: Deps, {province}: Office) =>
+  createTestPerson(deps, {roles: ['centre-officer'], unitId: province})
 
 /** Serves an existing test office with the clock set to `today`, and returns a client for a centre officer. */
 export async function serveCentreOfficeOnDate(t: ExecutionContext, office: Office, today: string) {
@@ -18,7 +19,7 @@ export async function serveCentreOfficeOnDate(t: ExecutionContext, office: Offic
  * Returns the due dates of an officer's tasks at the Damrongtham centre's service counter. Each date is keyed by the
  * message key of the task's label, shortened by removing the substring `text`.
  */
-export async function loadCounterDueDates(deps: Deps, office: Office, text: string) {
-  const tasks = await counterTasks(deps, (await officerOf(deps, office)).caller)
+export async function loadServiceCounterTaskDeadlines(deps: Deps, office: Office, text: string) {
+  const tasks = await loadDisputeAndPermitTasks(deps, (await officerOf(deps, office)).caller)
   return Object.fromEntries(tasks.map(({label, dueOn}) => [label.key.replace(text, ''), dueOn]))
 }

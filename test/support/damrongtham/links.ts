@@ -2,7 +2,7 @@ import type {ExecutionContext} from 'ava'
 import type {NewMatter} from '#modules/damrongtham/matter/matter.actions.ts'
 import {runJobs, scheduleJob} from '#services/jobs'
 import type {Client} from '../app.ts'
-import {centreOffice} from './centre.ts'
+import {setUpDamrongthamCentre} from './centre.ts'
 
 export const referralLetterInput = {title: 'ถนนเข้าหมู่บ้านขาด', what: 'น้ำเซาะถนนขาด ขอให้ตรวจสอบ', soFar: 'not-yet'}
 
@@ -10,7 +10,7 @@ type Fields = Record<string, string>
 
 /** Sets up a Damrongtham centre with functions for Service Link referrals. `on` changes the current date. */
 export async function setUpReferralOffice(t: ExecutionContext) {
-  const office = await centreOffice(t)
+  const office = await setUpDamrongthamCentre(t)
   const {deps, officer, chief, district} = office
   const on = (day: string) => Object.assign(deps.clock, {today: () => day})
 

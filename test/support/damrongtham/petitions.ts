@@ -2,7 +2,7 @@ import type {ExecutionContext} from 'ava'
 import {changeSetting, changeSettings} from '#services/settings'
 import {exampleDistricts} from '../../../src/example/settings.ts'
 import type {Client, TestResponse} from '../app.ts'
-import {centreOffice} from './centre.ts'
+import {setUpDamrongthamCentre} from './centre.ts'
 
 export const anonymousPetitionInput = {
   title: 'ฝายแตก',
@@ -12,7 +12,7 @@ export const anonymousPetitionInput = {
 }
 export const namedPetitionerInput = {petitionerKind: 'person', name: 'นายคำพัน ไชยสุข', phone: '089-000-0077'}
 
-type Centre = Pick<Awaited<ReturnType<typeof centreOffice>>, 'deps' | 'bySystem' | 'nobody' | 'officer'>
+type Centre = Pick<Awaited<ReturnType<typeof setUpDamrongthamCentre>>, 'deps' | 'bySystem' | 'nobody' | 'officer'>
 
 /** Opens both public portals, and returns functions to submit and track petitions and to post a matter's forms. */
 export async function setUpPetitionPortals(t: ExecutionContext, {deps, bySystem, nobody, officer}: Centre) {
@@ -50,7 +50,7 @@ export async function setUpPetitionPortals(t: ExecutionContext, {deps, bySystem,
   return {rowOf, follow, send, post, take}
 }
 
-export async function centreWithPortal(t: ExecutionContext) {
-  const office = await centreOffice(t)
+export async function setUpCentreWithPortal(t: ExecutionContext) {
+  const office = await setUpDamrongthamCentre(t)
   return {...office, ...(await setUpPetitionPortals(t, office))}
 }

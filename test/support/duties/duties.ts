@@ -8,7 +8,7 @@ import {openDuty} from '#modules/duties/year/year.actions.ts'
 import {serve, testDeps} from '../app.ts'
 import {consoleCaller} from '../console.ts'
 import {tempFolder} from '../folder.ts'
-import {person} from '../people.ts'
+import {createTestPerson} from '../people.ts'
 import {seedTestUnits} from '../personnel/units.ts'
 
 /**
@@ -24,7 +24,7 @@ export async function setUpYearlyDutiesOffice(t: ExecutionContext) {
   const nobody = await serve(t, deps)
   const bySystem = async <T>(act: (tx: Tx) => Promise<T>) => transact(deps, await consoleCaller(deps), act)
   async function as(role: Role, unitId = province) {
-    const who = await person(deps, {roles: [role], unitId})
+    const who = await createTestPerson(deps, {roles: [role], unitId})
     return Object.assign(nobody.as(who.cookie), who)
   }
 

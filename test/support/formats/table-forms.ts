@@ -9,10 +9,10 @@ import {daysBetween, thaiDigits} from '#thai'
 export const readSampleSpreadsheet = (name: string): Buffer =>
   readFileSync(new URL(`../../forms/${name}`, import.meta.url))
 
-export type CleanTable = {headings: string[]; rows: Cell[][]}
+export type TableHeadingsAndRows = {headings: string[]; rows: Cell[][]}
 
 /** Reads the headings and rows of a workbook whose headings are in row 1. */
-export async function readCleanTable(bytes: Uint8Array): Promise<CleanTable> {
+export async function readCleanTable(bytes: Uint8Array): Promise<TableHeadingsAndRows> {
   const [head, ...rows] = (await parseSheets(bytes))[0]!.rows
   const headings = head!.cells.map((cell) => formatCellAsText(cell))
   return {headings, rows: rows.map(({cells}) => headings.map((_, at) => cells[at] ?? null))}
@@ -38,7 +38,7 @@ export const tableLayouts = [
 ] as const
 export type Layout = (typeof tableLayouts)[number]
 
-export function applyTableLayouts({headings, rows}: CleanTable, forms: readonly Layout[]): Sheet[] {
+export function applyTableLayouts({headings, rows}: TableHeadingsAndRows, forms: readonly Layout[]): Sheet[] {
   const has = (form: Layout) => forms.includes(form)
   const written = (cell: Cell): Cell => {
     const digits = has('thaiDigits') && cell !== null && (typeof cell !== 'string' || /^\d+$/.test(cell))

@@ -24,7 +24,7 @@ const convertible = findInstalledProgram('soffice') !== undefined && findInstall
  * Declares a test that calls `renderWordPages`. It runs once in `npm run test:all`, and only if LibreOffice is
  * installed.
  */
-export const inLibreOffice = (test: TestFn): TestFn =>
+export const testIfLibreOfficeInstalled = (test: TestFn): TestFn =>
   slow(convertible ? onceOf(test) : (test.serial.skip as unknown as TestFn))
 
 /**

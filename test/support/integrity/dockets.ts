@@ -10,15 +10,15 @@ import {loadOfficialPositionsOnDate} from '#modules/personnel'
 import type {ParsedOfficial} from '#modules/personnel/workbook/reading.ts'
 import {type Client, serve, type TestResponse, testDeps} from '../app.ts'
 import {consoleCaller} from '../console.ts'
-import {scan, signer} from '../moving-in/case.ts'
-import {person} from '../people.ts'
+import {signedScanUpload, testSignerName} from '../moving-in/case.ts'
+import {createTestPerson} from '../people.ts'
 import {insertTestOfficial} from '../personnel/officials.ts'
 import {seedTestUnits} from '../personnel/units.ts'
 
 type Fields = Record<string, string | string[]>
 
 /** An official with an account. */
-export type Colleague = Client & {name: string; officialId: string; accountId: string}
+export type TestOfficialClient = Client & {name: string; officialId: string; accountId: string}
 
 /** Returns the names of the invalid fields in a JSON error response. */
 export const listInvalidFields = (answer: TestResponse): string[] => Object.keys(answer.json().error?.fields ?? {})
@@ -35,11 +35,15 @@ export async function docketOffice(t: ExecutionContext) {
   const nobody = await serve(t, deps)
   const bySystem = async <T>(act: (tx: Tx) => Promise<T>) => transact(deps, await consoleCaller(deps), act)
 
-  async function colleague(called: string, roles: Role[] = [], more: Partial<ParsedOfficial> = {}): Promise<Colleague> {
+  async function colleague(
+    called: string,
+    roles: Role[] = [],
+    more: Partial<ParsedOfficial> = {},
+  ): Promise<TestOfficialClient> {
     const [firstName = '', surname = ''] = called.split(' ')
     const officialId = await insertTestOfficial(deps, more.unitId ?? treasury, {firstName, surname, ...more})
     const name = `นาย${called}`
-    const {cookie, accountId} = await person(deps, {roles, unitId: province, officialId, name})
+    const {cookie, accountId} = await createTestPerson(deps, {roles, unitId: province, officialId, name})
     return {...nobody.as(cookie), name, officialId, accountId}
   }
   const head = await colleague('หาญ ดูแลคน', ['hr-head'])
@@ -49,7 +53,7 @@ export async function docketOffice(t: ExecutionContext) {
   const accused = await colleague('จำเลย สมมุติ')
 
   /** Creates a docket without its form, and assigns the HR officer as its case officer. */
-  async function docket(entry: Partial<NewDocket> = {}, against: Pick<Colleague, 'officialId'>[] = [accused]) {
+  async function docket(entry: Partial<NewDocket> = {}, against: Pick<TestOfficialClient, 'officialId'>[] = [accused]) {
     const ids = against.map(({officialId}) => officialId)
     const {docket, accused: rows} = await bySystem(async (tx) => {
       const usual = {kind: 'complaint', channel: 'letter', category: 'corruption', anonymous: 0} as const
@@ -124,7 +128,7 @@ export async function docketOffice(t: ExecutionContext) {
 
     /** Sends the form of a step that was signed on paper, with its scan. */
     const fromPaper = (kind: DocketStepName, fields: Fields, who: Client = officer) =>
-      who.upload(`${newStepPath(id, kind)}?paper=1`, {signer, ...fields}, scan)
+      who.upload(`${newStepPath(id, kind)}?paper=1`, {signer: testSignerName, ...fields}, signedScanUpload)
     return {id, reference, address: path, accusedIds, page, write, put, send, sign, take, fromPaper}
   }
   return {

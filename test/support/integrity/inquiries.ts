@@ -4,7 +4,7 @@ import {lockDocket} from '#modules/integrity/docket/lock.ts'
 import {listInquiryMembers} from '#modules/integrity/inquiry/members.ts'
 import {runJobs, scheduleJob} from '#services/jobs'
 import type {Client} from '../app.ts'
-import {type Colleague, docketOffice} from './dockets.ts'
+import {docketOffice, type TestOfficialClient} from './dockets.ts'
 
 export const chargeInput = {
   act: 'เรียกเงินสองหมื่นบาทเพื่อแลกกับการเบิกจ่ายค่าจ้าง',
@@ -50,11 +50,11 @@ export async function setUpDisciplinaryInquiryOffice(t: ExecutionContext, names 
       await put('grounds-decided', {grounds: grounds ?? 'minor', corruption: grounds === 'serious'}, '2026-11-02', who)
     const dossier = () => bySystem((tx) => lockDocket(tx, id))
     const members = async (): Promise<InquiryMember[]> => listInquiryMembers(await dossier(), deps.clock.today())
-    const keysOf = async (...people: Colleague[]) => {
+    const keysOf = async (...people: TestOfficialClient[]) => {
       const all = await members()
       return people.map(({officialId}) => all.find((member) => member.officialId === officialId)?.key ?? '')
     }
-    const meeting = async (purpose: string, ...people: Colleague[]) => ({
+    const meeting = async (purpose: string, ...people: TestOfficialClient[]) => ({
       purpose,
       place: 'ห้องประชุมชั้น 3',
       words: 'ที่ประชุมเห็นชอบ',

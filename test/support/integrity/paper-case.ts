@@ -7,8 +7,8 @@ import type {NewDocket} from '#modules/integrity/docket/docket.actions.ts'
 import {newStepPath} from '#modules/integrity/docket/docket.ts'
 import {findDocketStepKind} from '#modules/integrity/kinds.ts'
 import type {Day} from '#thai'
-import {createLinkedForm} from '../../duties/linked-form.ts'
-import {scan, signer} from '../moving-in/case.ts'
+import {createFormSubmitterForLink} from '../../duties/linked-form.ts'
+import {signedScanUpload, testSignerName} from '../moving-in/case.ts'
 import {confirmAsSecondPerson, isAwaitingVerification} from '../personnel/comparison.ts'
 import {appealRulingInput, offenceInput, reprimandInput} from '../services/disciplinary-decisions.ts'
 import {readPrefilledFields} from './docket-corrections.ts'
@@ -24,11 +24,11 @@ export const meetingCaseStep: CaseStep = ['meeting', {place: 'ห้อง 3', p
 export const confessionCaseStep: CaseStep = ['manifest', {ground: 'confession', proof: 'หนังสือ'}]
 export const objectionCaseStep: CaseStep = ['objection', {member: '?', ground: 'quarrel'}]
 export const quashingCaseStep: CaseStep = ['appeal-decided', {...appealRulingInput, outcome: 'quashed-procedure'}]
-export const seriousReportStep: CaseStep = [
+export const seriousOffenceInquiryReportStep: CaseStep = [
   'inquiry-reported',
   {...inquiryReportInput, guilt1: 'serious', section1: chargeInput.section, penalty1: 'ไล่ออก'},
 ]
-export const minorGroundsSteps: CaseStep[] = [
+export const minorOffenceCaseSteps: CaseStep[] = [
   screeningCaseStep,
   ['grounds-decided', {grounds: 'minor', corruption: ''}],
 ]
@@ -52,7 +52,7 @@ export const expulsionCaseSteps: CaseStep[] = [
   ['penalty-ordered', offenceInput],
 ]
 export const reprimandCaseSteps: CaseStep[] = [
-  ...minorGroundsSteps,
+  ...minorOffenceCaseSteps,
   confessionCaseStep,
   ['penalty-ordered', reprimandInput],
 ]
@@ -83,16 +83,21 @@ export async function setUpCaseSignedOnPaper(t: ExecutionContext, steps: CaseSte
     const path = href ? await followPaperLink(href) : `${newStepPath(docket.id, kind)}?paper=1`
     const form = await owner.getJson(path)
     if (form.status !== 200) return form
-    const shared = {onDay, letter: `${++number}/${Number(onDay.slice(0, 4)) + 543}`, words: 'ตามเอกสาร', signer}
+    const shared = {
+      onDay,
+      letter: `${++number}/${Number(onDay.slice(0, 4)) + 543}`,
+      words: 'ตามเอกสาร',
+      signer: testSignerName,
+    }
     const fields = {
       ...(await readPrefilledFields(owner, path)),
       ...shared,
       ...(await resolveWildcardAnswers(owner, path, answers)),
     }
-    const file = {...scan, field: findDocketStepKind(kind)?.signed ? 'scans' : 'files'}
+    const file = {...signedScanUpload, field: findDocketStepKind(kind)?.signed ? 'scans' : 'files'}
     if (!href) return owner.upload(path, fields, file)
     const shown = Object.entries(fields).filter(([name]) => name in form.json().form.fields)
-    return createLinkedForm(t, owner, path).send(Object.fromEntries(shown), file)
+    return createFormSubmitterForLink(t, owner, path).send(Object.fromEntries(shown), file)
   }
 
   /**

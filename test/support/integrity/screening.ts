@@ -2,7 +2,7 @@ import type {ExecutionContext} from 'ava'
 import {newId} from '#lib'
 import {insertTestCommittee, insertTestMember} from '../committee/committees.ts'
 import {postAcceptedForm} from '../committee/meetings.ts'
-import {person} from '../people.ts'
+import {createTestPerson} from '../people.ts'
 import type {AppraisalOffice} from '../performance/appraisals.ts'
 import {
   appraisalIndicatorInput,
@@ -17,8 +17,8 @@ export async function setUpAppraisalScreeningCommittee(t: ExecutionContext, {dep
   const unitId = id(provinceName)
   const name = 'คณะกรรมการกลั่นกรองผลการประเมินจังหวัดมุกดาหาร'
   const committeeId = await insertTestCommittee(deps, unitId, {kind: 'screening', name})
-  const secretary = nobody.as((await person(deps, {roles: ['committee-secretary'], unitId})).cookie)
-  const seat = await person(deps, {roles: ['committee-member'], name: 'นางมาลี ศรีมุกดา'})
+  const secretary = nobody.as((await createTestPerson(deps, {roles: ['committee-secretary'], unitId})).cookie)
+  const seat = await createTestPerson(deps, {roles: ['committee-member'], name: 'นางมาลี ศรีมุกดา'})
   await deps.db
     .updateTable('roleGrant')
     .set({scopeKind: 'committee', scopeId: committeeId})

@@ -1,5 +1,5 @@
 // A complaint case in the office with four accounts.
-import {scan} from '../audit/audit-paper.ts'
+import {sampleScanUpload} from '../audit/audit-paper.ts'
 import type {FourAccountOffice} from '../services/four-accounts.ts'
 
 const today = '25/1/2570'
@@ -26,7 +26,11 @@ export async function openComplaintInMinimalOffice(
   return {
     path,
     record: (kind: string, fields: object) =>
-      client.upload(`${path}/steps/new/${kind}?paper=1`, {onDay: today, signer: governor.name, ...fields}, scan),
+      client.upload(
+        `${path}/steps/new/${kind}?paper=1`,
+        {onDay: today, signer: governor.name, ...fields},
+        sampleScanUpload,
+      ),
     admit: ({accountId}: {accountId: string}) =>
       client.post(`${path}/readers/new`, {account: accountId, letter: '1/2570', untilOn: today}),
     state: async () => (await docket()).state,

@@ -1,5 +1,5 @@
 import type {Client} from '../app.ts'
-import {paperApprovalInput, scan, submitWithScan} from '../audit/audit-paper.ts'
+import {paperApprovalInput, sampleScanUpload, submitWithScan} from '../audit/audit-paper.ts'
 
 export const buildCsvUploads = (lines: string[]) => [
   {field: 'file', name: 'ตาราง.csv', bytes: Buffer.from(lines.join('\n'))},
@@ -51,7 +51,7 @@ export async function enterExistingAuditWork(chief: Client, agency: string) {
     leadId: (await chief.getJson('/audit/auditors')).json().items[0].id,
     ...pastFieldworkStartInput,
   }
-  await accepted(submitWithScan(chief, `${engagement}/from-paper`, underWay, [scan]))
+  await accepted(submitWithScan(chief, `${engagement}/from-paper`, underWay, [sampleScanUpload]))
   await accepted(
     submitWithScan(
       chief,

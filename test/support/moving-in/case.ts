@@ -7,8 +7,8 @@ import {sampleFileBytes} from '../services/files.ts'
  */
 type People = Record<'accused' | 'chair' | 'member' | 'secretary', string>
 
-export const scan = {field: 'scans', name: 'เอกสารที่ลงนาม.pdf', bytes: sampleFileBytes.pdf}
-export const signer = 'นายวิชัย ปกครองดี'
+export const signedScanUpload = {field: 'scans', name: 'เอกสารที่ลงนาม.pdf', bytes: sampleFileBytes.pdf}
+export const testSignerName = 'นายวิชัย ปกครองดี'
 
 /**
  * Enters a disciplinary inquiry that was ordered in September, before the office used Mukda. The head of HR submits
@@ -51,8 +51,11 @@ export async function enterExistingCase(hr: Client, {accused, chair, member, sec
     'inquiry-ordered': order,
   }
   for (const [kind, fields] of Object.entries(papers))
-    answers.push(await hr.upload(`${path}/steps/new/${kind}?paper=1`, {...fields, signer}, scan))
+    answers.push(
+      await hr.upload(`${path}/steps/new/${kind}?paper=1`, {...fields, signer: testSignerName}, signedScanUpload),
+    )
   const {correct} = (await page()).steps[0]
-  const mend = () => hr.post(correct, {...order, signer, onDay: '21/9/2569', reason: 'พิมพ์วันที่ผิด', version: '1'})
+  const mend = () =>
+    hr.post(correct, {...order, signer: testSignerName, onDay: '21/9/2569', reason: 'พิมพ์วันที่ผิด', version: '1'})
   return {path, statuses: answers.map(({status}) => status), mend}
 }

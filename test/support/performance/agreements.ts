@@ -1,7 +1,7 @@
 import type {ExecutionContext} from 'ava'
 import {demo as nameOffice} from '#example/settings.ts'
 import type {Client} from '../app.ts'
-import {auditOffice, type Staff} from '../audit/audit-office.ts'
+import {type Staff, setUpAuditOffice} from '../audit/audit-office.ts'
 import {insertTestOfficial} from '../personnel/officials.ts'
 import {signRequestOnScreen} from '../services/paper-office.ts'
 
@@ -57,8 +57,8 @@ export const readAgreementPage = async ({client}: Pick<Staff, 'client'>, path: s
   (await client.getJson(path)).json()
 
 /** The province with HR, the treasury's head and clerk, and the governor. */
-export async function agreementOffice(t: ExecutionContext, options: {today?: string} = {}) {
-  const office = await auditOffice(t, options)
+export async function setUpAgreementOffice(t: ExecutionContext, options: {today?: string} = {}) {
+  const office = await setUpAuditOffice(t, options)
   const {deps, id, staff} = office
   await nameOffice(deps)
   const unitId = id(treasury)

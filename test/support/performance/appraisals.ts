@@ -4,12 +4,12 @@ import {newId} from '#lib'
 import {runJobs} from '#services/jobs'
 import {type Client, serve, testDeps} from '../app.ts'
 import {postAcceptedForm} from '../committee/meetings.ts'
-import {person} from '../people.ts'
+import {createTestPerson} from '../people.ts'
 import {insertTestOfficial} from '../personnel/officials.ts'
 import {insertExampleUnits} from '../personnel/province.ts'
 
 export const provinceName = 'จังหวัดมุกดาหาร'
-export const treasury = 'สำนักงานคลังจังหวัดมุกดาหาร'
+export const treasuryOfficeName = 'สำนักงานคลังจังหวัดมุกดาหาร'
 export const cultureOfficeName = 'สำนักงานวัฒนธรรมจังหวัดมุกดาหาร'
 
 const director = {positionType: 'อำนวยการ', positionLevel: 'ต้น', positionTitle: 'คลังจังหวัด'}
@@ -26,22 +26,22 @@ export async function setUpAppraisalOffice(t: ExecutionContext, {today = '2027-0
   const nobody = await serve(t, deps)
   const somebody = async (unit: string, more: object): Promise<OfficialWithClient> => {
     const officialId = await insertTestOfficial(deps, id(unit), more)
-    return {id: officialId, client: nobody.as((await person(deps, {officialId})).cookie)}
+    return {id: officialId, client: nobody.as((await createTestPerson(deps, {officialId})).cookie)}
   }
   const withRole = async (role: 'governor' | 'hr-head' | 'agency-hr-clerk' | 'administrator', unit: string | null) =>
-    nobody.as((await person(deps, {roles: [role], unitId: unit && id(unit)})).cookie)
+    nobody.as((await createTestPerson(deps, {roles: [role], unitId: unit && id(unit)})).cookie)
   return {
     deps,
     nobody,
     id,
     somebody,
-    head: await somebody(treasury, {...director, firstName: 'สมศรี', surname: 'บัญชีดี'}),
-    official: await somebody(treasury, {firstName: 'วีระ', surname: 'ขยันยิ่ง'}),
-    colleague: await somebody(treasury, {firstName: 'มานะ', surname: 'อดทน'}),
+    head: await somebody(treasuryOfficeName, {...director, firstName: 'สมศรี', surname: 'บัญชีดี'}),
+    official: await somebody(treasuryOfficeName, {firstName: 'วีระ', surname: 'ขยันยิ่ง'}),
+    colleague: await somebody(treasuryOfficeName, {firstName: 'มานะ', surname: 'อดทน'}),
     otherHead: await somebody(cultureOfficeName, {...director, firstName: 'ชูใจ', surname: 'รักวัฒนธรรม'}),
     hr: await withRole('hr-head', provinceName),
     governor: await withRole('governor', provinceName),
-    clerk: await withRole('agency-hr-clerk', treasury),
+    clerk: await withRole('agency-hr-clerk', treasuryOfficeName),
     admin: await withRole('administrator', null),
   }
 }

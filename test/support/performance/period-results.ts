@@ -1,7 +1,7 @@
 import type {ExecutionContext} from 'ava'
 import type {Staff} from '../audit/audit-office.ts'
 import {readWordXml} from '../formats/word.ts'
-import {agreementIndicatorInputs, agreementOffice, postExpectingRedirect, readAgreementPage} from './agreements.ts'
+import {agreementIndicatorInputs, postExpectingRedirect, readAgreementPage, setUpAgreementOffice} from './agreements.ts'
 import {sendWithScan} from './paper-rounds.ts'
 
 export const caseCountIndicatorInput = {
@@ -33,9 +33,9 @@ export async function postResultsGrid({client}: Staff, report: string, cells: Re
   return {...answer, again: () => client.post(`${report}/results`, {...fields, confirmed})}
 }
 
-/** Sets up the office of `agreementOffice` in April of fiscal year 2570, after the first half-year. */
+/** Sets up the office of `setUpAgreementOffice` in April of fiscal year 2570, after the first half-year. */
 export async function setUpAgreementResultsOffice(t: ExecutionContext) {
-  const office = await agreementOffice(t, {today: '2027-04-05'})
+  const office = await setUpAgreementOffice(t, {today: '2027-04-05'})
   const {hr, deps} = office
   /**
    * Drafts an agreement with three indicators: a percentage with a formula, a case count with prorated targets, and a

@@ -4,7 +4,7 @@ import {findAccountActor} from '#services/accounts'
 import type {ResponsibilityHolder} from '#services/handover'
 import {scheduleJob} from '#services/jobs'
 import type {Client} from '../app.ts'
-import {person} from '../people.ts'
+import {createTestPerson} from '../people.ts'
 import {runJobsOrFail} from '../performance/appraisals.ts'
 import {correctionForm} from './official-form.ts'
 
@@ -31,7 +31,7 @@ export async function setUpDepartures(t: ExecutionContext, {deps}: {deps: Deps},
     .select('id')
     .where('kind', '=', 'province')
     .executeTakeFirstOrThrow()
-  const hr = await person(deps, {roles: ['hr-officer'], unitId: province.id})
+  const hr = await createTestPerson(deps, {roles: ['hr-officer'], unitId: province.id})
   async function change(id: string, fields: Record<string, string>) {
     const client = nobody.as(hr.cookie)
     const input = {...(await correctionForm(client, id)), reason: 'ตามคำสั่ง', orderNumber: '1/2570', ...fields}

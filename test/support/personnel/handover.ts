@@ -4,7 +4,7 @@ import {conflict, fixedDateClock, forbidden, invalidField, newId} from '#lib'
 import type {ResponsibilityKind} from '#services/handover'
 import {runJobs, scheduleJob} from '#services/jobs'
 import {type Client, depsWithDatabase, serve} from '../app.ts'
-import {clientForAccountId, person} from '../people.ts'
+import {clientForAccountId, createTestPerson} from '../people.ts'
 import {setUpPersonnelOrderOffice} from './hr-desk.ts'
 import {type Fields, insertOfficialFromForm, prefilledValues} from './official-form.ts'
 
@@ -67,7 +67,7 @@ export async function setUpWorkHandoverOffice(t: ExecutionContext, traits: Recor
   const nobody = await serve(t, own)
   const clients = new Map<string, Client>()
   async function as(role: Role | null, officialId: string | null = null) {
-    const {accountId, cookie} = await person(own, {
+    const {accountId, cookie} = await createTestPerson(own, {
       roles: role ? [role] : [],
       unitId: province,
       officialId,

@@ -2,7 +2,7 @@ import type {ExecutionContext} from 'ava'
 import {officialsByIds} from '#modules/personnel/order/order.store.ts'
 import {runJobs} from '#services/jobs'
 import {serve, testDeps} from '../app.ts'
-import {person} from '../people.ts'
+import {createTestPerson} from '../people.ts'
 import {type Fields, insertOfficialFromForm, prefilledValues} from './official-form.ts'
 import {seedTestUnits} from './units.ts'
 
@@ -27,8 +27,8 @@ export async function setUpPersonnelOrderOffice(t: ExecutionContext) {
   const province = named('จังหวัดมุกดาหาร').id
   const treasury = named('สำนักงานคลังจังหวัดมุกดาหาร').id
   const served = await serve(t, deps)
-  const as = async (who: Parameters<typeof person>[1]) =>
-    served.as((await person(deps, {unitId: province, ...who})).cookie)
+  const as = async (who: Parameters<typeof createTestPerson>[1]) =>
+    served.as((await createTestPerson(deps, {unitId: province, ...who})).cookie)
   const hr = await as({roles: ['hr-head']})
   const official = await insertOfficialFromForm(deps, 1, treasury)
   const page = async (path: string) => (await hr.getJson(path)).json()

@@ -1,8 +1,8 @@
 import type {ExecutionContext} from 'ava'
 import {officialLeavePath} from '#modules/personnel/leave/leave.ts'
 import type {TestResponse} from '../app.ts'
-import {scan} from '../audit/audit-paper.ts'
-import {person} from '../people.ts'
+import {sampleScanUpload} from '../audit/audit-paper.ts'
+import {createTestPerson} from '../people.ts'
 import {agreementIndicatorInputs, postExpectingRedirect} from '../performance/agreements.ts'
 import {sendWithScan} from '../performance/paper-rounds.ts'
 import {setUpFourAccountOffice} from '../services/four-accounts.ts'
@@ -26,7 +26,7 @@ export async function setUpHrOfficeForPaperEntry(t: ExecutionContext, {untied = 
   const office = await setUpFourAccountOffice(t)
   const {deps, hr, nobody, provinceId, treasury, clerk, governor} = office
   const client = untied
-    ? nobody.as((await person(deps, {roles: ['hr-head'], unitId: provinceId, name: hr.name})).cookie)
+    ? nobody.as((await createTestPerson(deps, {roles: ['hr-head'], unitId: provinceId, name: hr.name})).cookie)
     : hr.client
   const page = async (path: string) => (await client.getJson(path)).json()
   const post = async (path: string, fields: Fields) =>
@@ -76,7 +76,9 @@ export async function setUpHrOfficeForPaperEntry(t: ExecutionContext, {untied = 
   async function pen(path: string, outcome: string, signer = governor.officialId) {
     await send(`${path}/proposal`, {}, [])
     const {id} = await deps.db.selectFrom('decision').select('id').where('state', '=', 'open').executeTakeFirstOrThrow()
-    return send(`/decisions/${id}/paper`, {signer, outcome, signedOn: '25/1/2570'}, [{...scan, field: 'scan'}])
+    return send(`/decisions/${id}/paper`, {signer, outcome, signedOn: '25/1/2570'}, [
+      {...sampleScanUpload, field: 'scan'},
+    ])
   }
   return {...office, client, page, post, send, order, leave, agreement, round, announce, scores, pen}
 }

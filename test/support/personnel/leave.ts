@@ -5,7 +5,7 @@ import type {LeaveKind} from '#modules/personnel/leave/leave.ts'
 import type {LeaveTable} from '#modules/personnel/leave/tables.ts'
 import {serve, testDeps} from '../app.ts'
 import {testRecordedByColumns} from '../compliance/rule-subjects.ts'
-import {person} from '../people.ts'
+import {createTestPerson} from '../people.ts'
 import {insertTestOfficial} from './officials.ts'
 import {seedTestUnits} from './units.ts'
 
@@ -38,8 +38,8 @@ export async function setUpOfficeForLeaveTests(
   const province = named('จังหวัดมุกดาหาร').id
   const treasury = named('สำนักงานคลังจังหวัดมุกดาหาร').id
   const served = await serve(t, deps)
-  const as = async (who: Parameters<typeof person>[1]) =>
-    served.as((await person(deps, {unitId: treasury, ...who})).cookie)
+  const as = async (who: Parameters<typeof createTestPerson>[1]) =>
+    served.as((await createTestPerson(deps, {unitId: treasury, ...who})).cookie)
   const id = await insertTestOfficial(deps, treasury, own)
   const self = await as({officialId: id})
   const head = await as({roles: ['unit-head'], name: 'นางคลัง จังหวัด'})

@@ -2,7 +2,7 @@ import type {ExecutionContext} from 'ava'
 import {probationEvaluationPath} from '#modules/personnel/probation/probation.ts'
 import {runJobs} from '#services/jobs'
 import type {Day} from '#thai'
-import {createLinkedForm} from '../../duties/linked-form.ts'
+import {createFormSubmitterForLink} from '../../duties/linked-form.ts'
 import {setUpOfficeForLeaveTests} from './leave.ts'
 import {type Fields, postOfficialCorrection} from './official-form.ts'
 
@@ -19,7 +19,7 @@ export async function setUpOfficeWithPersonnelFile(t: ExecutionContext, fields?:
     id,
     change,
     evaluate: (evaluatedOn: Day, more: Record<string, string> = {}) =>
-      createLinkedForm(t, owner, probationEvaluationPath(id)).send({evaluatedOn, ...more}),
+      createFormSubmitterForLink(t, owner, probationEvaluationPath(id)).send({evaluatedOn, ...more}),
     /** Records and applies the department's order that the official has passed probation. */
     async pass(day: Day) {
       const {location} = await owner.post('/personnel/orders/recorded', {

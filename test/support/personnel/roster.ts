@@ -2,7 +2,7 @@ import type {ExecutionContext} from 'ava'
 import type {Role} from '#core'
 import {serve, type TestResponse, testDeps} from '../app.ts'
 import {htmlProblems} from '../html.ts'
-import {person} from '../people.ts'
+import {createTestPerson} from '../people.ts'
 import {type Fields, insertOfficialFromForm} from './official-form.ts'
 import {treasuryOfficeName} from './personnel-file.ts'
 import {insertExampleUnits} from './province.ts'
@@ -18,7 +18,7 @@ export async function setUpStaffListOffice(t: ExecutionContext) {
   const other = units.find((unit) => unit.kind === 'agency' && unit.id !== own)?.id ?? ''
   const server = await serve(t, deps)
   const as = async (role: Role | null, unitId = units[0]?.id ?? '', officialId: string | null = null) =>
-    server.as((await person(deps, {roles: role ? [role] : [], unitId, officialId})).cookie)
+    server.as((await createTestPerson(deps, {roles: role ? [role] : [], unitId, officialId})).cookie)
   let count = 0
   const add = (firstName: string, more: Fields = {}, unitId = own) =>
     insertOfficialFromForm(deps, ++count, unitId, {firstName, ...more})

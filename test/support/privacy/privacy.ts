@@ -1,7 +1,7 @@
 import type {ExecutionContext} from 'ava'
 import type {TestResponse} from '../app.ts'
 import {docketOffice} from '../integrity/dockets.ts'
-import {person} from '../people.ts'
+import {createTestPerson} from '../people.ts'
 
 export const dataRequestsUrl = '/duties/privacy/requests'
 export const dataBreachesUrl = '/duties/privacy/breaches'
@@ -13,7 +13,7 @@ export const extractMainHtml = ({text}: TestResponse): string => /<main[\s\S]*<\
 export async function setUpDataProtectionOffice(t: ExecutionContext) {
   const office = await docketOffice(t)
   const guardian = await office.colleague('พิทักษ์ ข้อมูล', ['privacy-officer'])
-  const admin = office.nobody.as((await person(office.deps, {roles: ['administrator']})).cookie)
+  const admin = office.nobody.as((await createTestPerson(office.deps, {roles: ['administrator']})).cookie)
   const grant = (path: string) => guardian.postJson(`${path}/answer`, {state: 'granted', answeredOn: '15/1/2570'})
   return {...office, guardian, admin, grant}
 }

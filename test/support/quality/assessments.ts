@@ -1,6 +1,6 @@
 import type {ExecutionContext} from 'ava'
 import type {Staff} from '../audit/audit-office.ts'
-import {postAccepted, readPageJson} from '../audit/audit-plans.ts'
+import {postAndAssertAccepted, readPageJson} from '../audit/audit-plans.ts'
 
 type Line = {code: string; seen: {name: string; value: string}; score: {name: string}; reason: {name: string}}
 
@@ -33,7 +33,7 @@ export const submitAllPracticeScores = async (
   points: string,
   but: Record<string, string> = {},
 ): Promise<string> =>
-  postAccepted(t, who, `${assessment}/scores`, await buildPracticeScoresInput(who, assessment, points, but))
+  postAndAssertAccepted(t, who, `${assessment}/scores`, await buildPracticeScoresInput(who, assessment, points, but))
 
 /** Submits one practice's form with its prefilled values, overridden by `more`. */
 export async function submitPracticeForm(
@@ -48,7 +48,7 @@ export async function submitPracticeForm(
   const fields = Object.fromEntries(
     ['score', 'reason', 'evidence', 'gap', 'remedy'].map((name) => [name, form.fields[name].value]),
   )
-  return postAccepted(t, who, address, {...fields, ...more, version: String(form.version)})
+  return postAndAssertAccepted(t, who, address, {...fields, ...more, version: String(form.version)})
 }
 
 /** Concludes an assessment on the day that the form suggests. */
@@ -60,7 +60,7 @@ export async function submitAssessmentConclusion(
 ) {
   const {form} = await readPageJson(who, `${assessment}/conclusion`)
   const {value: completedOn} = form.fields.completedOn
-  return postAccepted(t, who, `${assessment}/conclusion`, {
+  return postAndAssertAccepted(t, who, `${assessment}/conclusion`, {
     verdict: 'เป็นไปตามมาตรฐาน',
     summary,
     completedOn,

@@ -1,6 +1,6 @@
 import type {ExecutionContext} from 'ava'
-import {auditOffice, type Staff} from '../audit/audit-office.ts'
-import {idFromPath, postAccepted} from '../audit/audit-plans.ts'
+import {type Staff, setUpAuditOffice} from '../audit/audit-office.ts'
+import {idFromPath, postAndAssertAccepted} from '../audit/audit-plans.ts'
 import {insertTestEngagement} from '../compliance/rule-subjects.ts'
 import {externalAssessmentInput, externalAssessmentsUrl} from './quality.ts'
 
@@ -49,8 +49,8 @@ const kinds = ['compliance', 'compliance', 'compliance', 'compliance', 'financia
  * Sets up an audit unit that has seven completed engagements and is undergoing a quality assessment by another
  * province's auditors.
  */
-export async function assessedUnit(t: ExecutionContext, options: {today?: string} = {}) {
-  const office = await auditOffice(t, options)
+export async function setUpUnitUnderAssessment(t: ExecutionContext, options: {today?: string} = {}) {
+  const office = await setUpAuditOffice(t, options)
   const {deps, unit, id, chief, staff} = office
   const agencyId = id('สำนักงานคลังจังหวัดมุกดาหาร')
   const {provinceId} = await deps.db
@@ -65,9 +65,9 @@ export async function assessedUnit(t: ExecutionContext, options: {today?: string
     engagements.push(
       await insertTestEngagement(deps, place, {...done, kind, title: `งานที่ ${at + 1}`, fiscalYear: 2569}),
     )
-  const assessment = await postAccepted(t, chief, externalAssessmentsUrl, externalAssessmentInput())
+  const assessment = await postAndAssertAccepted(t, chief, externalAssessmentsUrl, externalAssessmentInput())
   const register = async (more: Record<string, string | string[]> = {}) =>
-    idFromPath(await postAccepted(t, chief, assessorsUrl, assessorInput(more)))
+    idFromPath(await postAndAssertAccepted(t, chief, assessorsUrl, assessorInput(more)))
   const accountNameOf = async ({accountId}: Pick<Staff, 'accountId'>) =>
     (await deps.db.selectFrom('account').select('accountName').where('id', '=', accountId).executeTakeFirstOrThrow())
       .accountName
@@ -77,15 +77,15 @@ export async function assessedUnit(t: ExecutionContext, options: {today?: string
 }
 
 /**
- * Sets up the unit of `assessedUnit` with an appointed assessor who has an account, and a sample of three engagements.
+ * Sets up the unit of `setUpUnitUnderAssessment` with an appointed assessor who has an account, and a sample of three engagements.
  */
 export async function setUpAssessmentWithAssessor(t: ExecutionContext, options: {today?: string} = {}) {
-  const office = await assessedUnit(t, options)
+  const office = await setUpUnitUnderAssessment(t, options)
   const {chief, assessment, staff, register, choose, accountNameOf} = office
   const outsider = await staff(null, 'นางสาวพิมพ์ใจ รัตนากร')
   const sent = await choose(await register(), {accountName: await accountNameOf(outsider)})
   t.is(sent.status, 303, sent.text)
-  await postAccepted(t, chief, `${assessment}/sample`, engagementSampleInput())
+  await postAndAssertAccepted(t, chief, `${assessment}/sample`, engagementSampleInput())
   const {items} = (await chief.client.getJson(`${assessment}/sample`)).json()
   const sampled: string[] = items.map(({id}: {id: string}) => id)
   return {...office, outsider, sampled, others: office.engagements.filter((id) => !sampled.includes(id))}

@@ -1,8 +1,8 @@
 import type {ExecutionContext} from 'ava'
 import {transact} from '#core'
 import {grantRoleOverRecord} from '#services/accounts'
-import {auditOffice} from '../audit/audit-office.ts'
-import {idFromPath, postAccepted} from '../audit/audit-plans.ts'
+import {setUpAuditOffice} from '../audit/audit-office.ts'
+import {idFromPath, postAndAssertAccepted} from '../audit/audit-plans.ts'
 import {consoleCaller} from '../console.ts'
 
 export const externalAssessmentsUrl = '/audit/quality/external-assessments'
@@ -20,10 +20,10 @@ export const externalAssessmentInput = (more: Record<string, string> = {}) => ({
  * Sets up a started peer assessment by another province, with an assessor whose account can open only this assessment.
  */
 export async function setUpStartedPeerAssessment(t: ExecutionContext, options: {today?: string} = {}) {
-  const office = await auditOffice(t, options)
+  const office = await setUpAuditOffice(t, options)
   const {chief, deps, staff, unit} = office
-  const assessment = await postAccepted(t, chief, externalAssessmentsUrl, externalAssessmentInput())
-  await postAccepted(t, chief, `${assessment}/start`)
+  const assessment = await postAndAssertAccepted(t, chief, externalAssessmentsUrl, externalAssessmentInput())
+  await postAndAssertAccepted(t, chief, `${assessment}/start`)
   const assessor = await staff(null, 'ผู้ประเมินจากนครพนม')
   const grant = {role: 'external-assessor', scopeKind: 'quality-assessment', scopeId: idFromPath(assessment)} as const
   await transact(deps, await consoleCaller(deps), (tx) =>

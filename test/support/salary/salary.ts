@@ -3,8 +3,8 @@ import {newId} from '#lib'
 import type {Client} from '../app.ts'
 import {extractErrorText, postAcceptedForm} from '../committee/meetings.ts'
 import {testRecordedByColumns} from '../compliance/rule-subjects.ts'
-import {person} from '../people.ts'
-import {provinceName, runJobsOrFail, treasury} from '../performance/appraisals.ts'
+import {createTestPerson} from '../people.ts'
+import {provinceName, runJobsOrFail, treasuryOfficeName} from '../performance/appraisals.ts'
 import {sendWithScan, setUpAppraisalRoundOnPaper} from '../performance/paper-rounds.ts'
 import {type Fields, prefilledValues} from '../personnel/official-form.ts'
 
@@ -67,7 +67,7 @@ export async function setUpSalaryRoundOffice(t: ExecutionContext, today?: string
   }
 
   async function stateLeaveComplete(halfYearFrom = '2026-10-01') {
-    for (const unitId of [energyOfficeName, treasury].map(id))
+    for (const unitId of [energyOfficeName, treasuryOfficeName].map(id))
       await deps.db
         .insertInto('leaveStatement')
         .values({id: newId(), unitId, halfYearFrom, ...testRecordedByColumns, version: 1})
@@ -124,8 +124,8 @@ export async function setUpSalaryRoundOffice(t: ExecutionContext, today?: string
     (await deps.db.selectFrom('official').select('salary').where('id', '=', officialId).executeTakeFirstOrThrow())
       .salary
 
-  const as = async (who: Parameters<typeof person>[1]) =>
-    nobody.as((await person(deps, {unitId: id(provinceName), ...who})).cookie)
+  const as = async (who: Parameters<typeof createTestPerson>[1]) =>
+    nobody.as((await createTestPerson(deps, {unitId: id(provinceName), ...who})).cookie)
 
   return {
     ...office,

@@ -24,7 +24,10 @@ const steps: Partial<Record<string, Sensible>> = {
   closed: {who: 'chief', verb: 'close'},
 }
 
-export function chooseProgressOperation(scene: EngagementSnapshot, {pick, much}: RandomChoice): Sensible | null {
+export function chooseOperationToAdvanceEngagement(
+  scene: EngagementSnapshot,
+  {pick, much}: RandomChoice,
+): Sensible | null {
   const {engagement, file, today} = scene
   const to = nextEngagementState(engagement)
   if (to === null) return null

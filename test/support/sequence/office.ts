@@ -4,9 +4,9 @@ import {type Deps, type Tx, transact} from '#core'
 import {fixedDateClock, newId, Refusal} from '#lib'
 import {openSpecialEngagement} from '#modules/audit/fieldwork/engagement/engagement.actions.ts'
 import {engagementById} from '#modules/audit/fieldwork/engagement/engagement.store.ts'
-import {readEngagementFile} from '#modules/audit/fieldwork/engagement/read-engagement.ts'
+import {readEngagementWithRelatedRecords} from '#modules/audit/fieldwork/engagement/read-engagement.ts'
 import {testDeps} from '../app.ts'
-import {person, type TestPerson} from '../people.ts'
+import {createTestPerson, type TestPerson} from '../people.ts'
 import {insertTestOfficial} from '../personnel/officials.ts'
 import {insertExampleUnits} from '../personnel/province.ts'
 import {loadCurrentCaller} from '../services/paper-office.ts'
@@ -15,8 +15,17 @@ export const firstDay = '2027-01-15'
 /** The day on which two auditors came to the audit unit from an agency. */
 const cameOn = '2026-07-01'
 
-export const sequenceUsers = ['chief', 'first', 'served', 'second', 'peer', 'contact', 'head', 'governor'] as const
-export type SequenceUser = (typeof sequenceUsers)[number]
+export const randomSequenceTestUsers = [
+  'chief',
+  'first',
+  'served',
+  'second',
+  'peer',
+  'contact',
+  'head',
+  'governor',
+] as const
+export type SequenceUser = (typeof randomSequenceTestUsers)[number]
 
 /**
  * Sets up the users of the sequence tests. In the past year, one auditor joined the unit from the treasury, and the
@@ -39,16 +48,16 @@ export async function setUpRandomSequenceOffice(t: ExecutionContext) {
   await cameFrom(deps, officials.served, treasury)
   await cameFrom(deps, officials.chief, land)
   const auditor = (role: 'chief-auditor' | 'auditor', officialId: string) =>
-    person(deps, {roles: [role], unitId: everywhere, officialId})
+    createTestPerson(deps, {roles: [role], unitId: everywhere, officialId})
   const people: Record<SequenceUser, TestPerson> = {
     chief: await auditor('chief-auditor', officials.chief),
     first: await auditor('auditor', officials.first),
     served: await auditor('auditor', officials.served),
     second: await auditor('auditor', officials.second),
-    peer: await person(deps),
-    contact: await person(deps, {roles: ['auditee-contact'], unitId: everywhere}),
-    head: await person(deps, {roles: ['unit-head'], unitId: everywhere}),
-    governor: await person(deps, {roles: ['governor'], unitId: everywhere}),
+    peer: await createTestPerson(deps),
+    contact: await createTestPerson(deps, {roles: ['auditee-contact'], unitId: everywhere}),
+    head: await createTestPerson(deps, {roles: ['unit-head'], unitId: everywhere}),
+    governor: await createTestPerson(deps, {roles: ['governor'], unitId: everywhere}),
   }
   return {deps, unit, treasury, land, people, officials: Object.values(officials)}
 }
@@ -129,7 +138,7 @@ export async function loadEngagementSnapshot(
     .where('engagementId', '=', id)
     .orderBy('edition', 'desc')
     .execute()
-  const file = await readEngagementFile(db, engagement, today)
+  const file = await readEngagementWithRelatedRecords(db, engagement, today)
   const findings = file.findings.map((each) => each.id)
   return {
     id,

@@ -6,7 +6,7 @@ import {findingOperations} from './finding-operations.ts'
 import type {EngagementSnapshot} from './office.ts'
 import {pickRow, type RandomChoice} from './operation.ts'
 import {workingPaperOperations} from './paper-operations.ts'
-import {buildAuditProcedureVariant, procedureOperations} from './procedure-operations.ts'
+import {buildTestAuditProcedureInput, procedureOperations} from './procedure-operations.ts'
 import {reportOperations} from './report-operations.ts'
 import {teamOperations} from './team-operations.ts'
 
@@ -33,5 +33,5 @@ export function trackProcedureAuthors(
   if (verb === 'procedure') hands.set(String(made), new Set([accountId]))
   if (verb !== 'procedure changed') return
   const row = pickRow(all, pick)
-  if (row.subject !== buildAuditProcedureVariant(much, '').subject) hands.get(row.id)?.add(accountId)
+  if (row.subject !== buildTestAuditProcedureInput(much, '').subject) hands.get(row.id)?.add(accountId)
 }

@@ -4,7 +4,7 @@ import * as programmes from '#modules/audit/fieldwork/programme/programme-review
 import {programmeFingerprint, programmeSelfCheckItems} from '#modules/audit/fieldwork/programme/programme-review.ts'
 import {fillerText, pickOfficialId, pickRow, type SequenceOperation} from './operation.ts'
 
-export const buildAuditProcedureVariant = (much: number, officialId: string) => ({
+export const buildTestAuditProcedureInput = (much: number, officialId: string) => ({
   subject: `การจัดซื้อ ${much % 3}`,
   purpose: fillerText,
   what: fillerText,
@@ -19,7 +19,7 @@ export const procedureOperations = {
     (scene, {much}) =>
     (tx) =>
       procedures.addProcedure(tx, scene.id, {
-        ...buildAuditProcedureVariant(much, pickOfficialId(scene, much)),
+        ...buildTestAuditProcedureInput(much, pickOfficialId(scene, much)),
         version: 0,
       }),
   'procedure changed':
@@ -27,7 +27,7 @@ export const procedureOperations = {
     (tx) => {
       const row = pickRow(scene.procedures, pick)
       return procedures.changeProcedure(tx, scene.id, row.id, {
-        ...buildAuditProcedureVariant(much, pickOfficialId(scene, much)),
+        ...buildTestAuditProcedureInput(much, pickOfficialId(scene, much)),
         version: row.version,
       })
     },

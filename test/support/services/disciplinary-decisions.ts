@@ -3,7 +3,7 @@ import type {Penalty} from '#modules/committee'
 import type {DocketStepDetails} from '#modules/integrity/docket/details.ts'
 import {officialPath} from '#modules/personnel'
 import type {Client} from '../app.ts'
-import {type Colleague, docketOffice} from '../integrity/dockets.ts'
+import {docketOffice, type TestOfficialClient} from '../integrity/dockets.ts'
 
 export const offenceInput = {section: 'มาตรา 85 (1)', words: 'เรียกรับเงินจากผู้รับจ้างก่อนเบิกจ่าย'}
 export const salaryDeductionInput = {
@@ -24,7 +24,7 @@ export async function setUpDisciplinaryDecisionOffice(t: ExecutionContext) {
   const {deps, head, officer} = office
   const accused = await office.colleague('ผิด วินัยจริง', [], {salary: 2_845_500})
 
-  async function begun(grounds: 'minor' | 'serious', against: Colleague = accused) {
+  async function begun(grounds: 'minor' | 'serious', against: TestOfficialClient = accused) {
     const docket = await office.docket({}, [against])
     const [accusedId = null] = docket.accusedIds
     const put = <K extends keyof DocketStepDetails>(kind: K, details: DocketStepDetails[K], onDay = '2026-12-01') =>
@@ -41,17 +41,17 @@ export async function setUpDisciplinaryDecisionOffice(t: ExecutionContext) {
       put('resolved', {by: 'province', resolutionId: null, guilt, penalty}, '2026-12-20')
     return {...docket, put, nextSteps, paper, heard, resolve}
   }
-  async function minor(against?: Colleague) {
+  async function minor(against?: TestOfficialClient) {
     const docket = await begun('minor', against)
     await docket.heard()
     return docket
   }
-  async function serious(penalty: Penalty = 'ไล่ออก', against?: Colleague) {
+  async function serious(penalty: Penalty = 'ไล่ออก', against?: TestOfficialClient) {
     const docket = await begun('serious', against)
     await docket.resolve(penalty)
     return docket
   }
-  const file = ({officialId}: Colleague = accused) =>
+  const file = ({officialId}: TestOfficialClient = accused) =>
     deps.db.selectFrom('official').selectAll().where('id', '=', officialId).executeTakeFirstOrThrow()
   const notesPath = `${officialPath(accused.officialId)}/entries/penalty`
   const notes = async (who: Client = head) =>

@@ -2,8 +2,8 @@ import type {ExecutionContext} from 'ava'
 import type {Client} from '../client.ts'
 import {submitEditedWording} from './wording.ts'
 
-export const addedSentence = /ทั้งนี้ ตามที่ได้หารือกันแล้ว/
-const addSentence = (text: string): string => `${text}\n${addedSentence.source}`
+export const addedWordingSentencePattern = /ทั้งนี้ ตามที่ได้หารือกันแล้ว/
+const addSentence = (text: string): string => `${text}\n${addedWordingSentencePattern.source}`
 
 /** Follows a page's link to the wording editor, checks that the outsider is refused, and adds a sentence. Returns the editor. */
 export async function addSentenceViaWordingEditor(

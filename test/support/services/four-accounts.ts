@@ -2,7 +2,7 @@ import type {ExecutionContext} from 'ava'
 import type {Role} from '#core'
 import {demo as nameOffice} from '#example/settings.ts'
 import {serve, testDeps} from '../app.ts'
-import {person} from '../people.ts'
+import {createTestPerson} from '../people.ts'
 import {insertTestOfficial} from '../personnel/officials.ts'
 import {insertExampleUnits} from '../personnel/province.ts'
 
@@ -25,7 +25,7 @@ export async function setUpFourAccountOffice(t: ExecutionContext) {
     return {name: `นาย${called}`, officialId: await insertTestOfficial(deps, unitId, {firstName, surname, ...more})}
   }
   async function account(role: Role, who: {name: string; officialId: string}, unitId: string | null = provinceId) {
-    const made = await person(deps, {roles: [role], unitId, ...who})
+    const made = await createTestPerson(deps, {roles: [role], unitId, ...who})
     return {...who, ...made, client: nobody.as(made.cookie)}
   }
   const executive = {positionType: 'บริหาร', positionLevel: 'สูง'} as const

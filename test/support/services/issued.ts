@@ -4,7 +4,7 @@ import {newId} from '#lib'
 import {type DocumentTemplate, showIssuedDocument} from '#services/documents'
 import type {IssuedDocumentTable} from '#services/documents/tables.ts'
 import {serve, testDeps} from '../app.ts'
-import {person} from '../people.ts'
+import {createTestPerson} from '../people.ts'
 
 export const letterHead = (number: string) => `<p class="letter-line"><span>ที่ ${number}</span><span>ศาลากลาง</span></p>`
 
@@ -19,7 +19,7 @@ export async function setUpDocumentArchive(t: ExecutionContext) {
         void router.get('/sample/:id', (ctx) => showIssuedDocument(ctx, deps, form, ctx.params.id ?? '')),
     },
   ]
-  await person(deps, {roles: ['administrator']})
+  await createTestPerson(deps, {roles: ['administrator']})
   const client = await serve(t, deps)
   async function issue(inside: string, changes: Partial<IssuedDocumentTable> = {}) {
     const row = {

@@ -5,7 +5,7 @@ import type {Deps, Role} from '#core'
 import {once} from '#lib'
 import {hashPassword} from '#services/accounts/password/password.ts'
 import {type Client, serve, type TestResponse, testDeps} from '../app.ts'
-import {person} from '../people.ts'
+import {createTestPerson} from '../people.ts'
 
 export const password = 'ริมโขงยามเช้า หมอกลงจัด 47'
 const hashed = once(() => hashPassword(password))
@@ -14,7 +14,7 @@ export const generateTotpCode = (key: string, now: string, seconds = 0): string 
   new TOTP({secret: key.replaceAll(' ', '')}).generate({timestamp: Date.parse(now) + seconds * 1000})
 
 export async function createUserWithPassword(deps: Deps, roles: Role[] = []) {
-  const made = await person(deps, {roles})
+  const made = await createTestPerson(deps, {roles})
   const passwordHash = await hashed()
   await deps.db.updateTable('account').set({passwordHash}).where('id', '=', made.accountId).execute()
   return {...made, accountName: made.accountId.toLowerCase()}

@@ -2,8 +2,8 @@
 // minimal office with four accounts, and stops just before the signed document is entered.
 import type {ExecutionContext} from 'ava'
 import type {Client} from '../app.ts'
-import {scan, submitWithScan} from '../audit/audit-paper.ts'
-import {extractFormErrors, idFromPath, planItemInput, postAccepted} from '../audit/audit-plans.ts'
+import {sampleScanUpload, submitWithScan} from '../audit/audit-paper.ts'
+import {extractFormErrors, idFromPath, planItemInput, postAndAssertAccepted} from '../audit/audit-plans.ts'
 import {buildCsvUploads, findingImportCsvHeader, pastFieldworkStartInput} from '../moving-in/audit.ts'
 import type {FourAccountOffice} from './four-accounts.ts'
 
@@ -15,30 +15,30 @@ export async function submitAcceptedWithScan(
   {client}: {client: Client},
   path: string,
   fields = {},
-  files = [scan],
+  files = [sampleScanUpload],
 ) {
   const sent = await submitWithScan(client, path, fields, files)
   t.is(sent.status, 303, `${path}: ${extractFormErrors(sent.text)}`)
   return sent
 }
 
-export const planItem = ({treasury, auditor}: FourAccountOffice) =>
+export const buildTreasuryPlanItemInput = ({treasury, auditor}: FourAccountOffice) =>
   planItemInput({agency: treasury, auditors: [auditor.officialId]})
 
 export async function draftPlan(t: ExecutionContext, office: FourAccountOffice) {
-  const plan = await postAccepted(t, office.auditor, '/audit/plans', {year: '2570'})
-  await postAccepted(t, office.auditor, `${plan}/items`, planItem(office))
+  const plan = await postAndAssertAccepted(t, office.auditor, '/audit/plans', {year: '2570'})
+  await postAndAssertAccepted(t, office.auditor, `${plan}/items`, buildTreasuryPlanItemInput(office))
   return plan
 }
 
 export async function draftLongTermPlan(t: ExecutionContext, {auditor, treasury}: FourAccountOffice) {
-  const plan = await postAccepted(t, auditor, '/audit/long-term-plans', {
+  const plan = await postAndAssertAccepted(t, auditor, '/audit/long-term-plans', {
     fromYear: '2569',
     toYear: '2573',
     strategy: 'ตามความเสี่ยง',
   })
   const entry = {what: 'การเงิน', agencyId: treasury, kind: 'financial', years: '2570', version: '0'}
-  await postAccepted(t, auditor, `${plan}/items`, entry)
+  await postAndAssertAccepted(t, auditor, `${plan}/items`, entry)
   return plan
 }
 
@@ -49,7 +49,7 @@ export async function createPlannedAudit(t: ExecutionContext, office: FourAccoun
     signer: governor.name,
   })
   const {text} = await auditor.client.get('/audit/engagements')
-  return postAccepted(t, auditor, /action="(\/audit\/engagements\/planned\/\w+)"/.exec(text)?.[1] ?? '')
+  return postAndAssertAccepted(t, auditor, /action="(\/audit\/engagements\/planned\/\w+)"/.exec(text)?.[1] ?? '')
 }
 
 /** Creates an audit in fieldwork, whose work programme was approved by someone outside the personnel register. */
@@ -85,9 +85,9 @@ export async function createControlReportAndRiskPlan(
 ) {
   const typist = keeper ?? (await office.account('control-secretary', await office.official('ควบคุม ภายในดี')))
   const call = {fiscalYear: '2569', dueOn: '30/11/2569', agencies: [agency]}
-  const report = await postAccepted(t, typist, '/duties/control/reports/new', call)
+  const report = await postAndAssertAccepted(t, typist, '/duties/control/reports/new', call)
   const {id} = await office.deps.db.selectFrom('controlAssessment').select('id').executeTakeFirstOrThrow()
-  const plan = await postAccepted(t, typist, '/duties/control/plans/new', {fiscalYear: '2570'})
+  const plan = await postAndAssertAccepted(t, typist, '/duties/control/plans/new', {fiscalYear: '2570'})
   const risk = {kind: 'corruption', process: 'การจัดซื้อ', risk: 'เอื้อผู้ขาย', likelihood: '3', impact: '4'}
   const measure = {response: 'reduce', measure: 'หมุนเวียนกรรมการ', owner: 'พัสดุ', dueOn: '30/6/2570'}
   await submitAcceptedWithScan(t, typist, `${plan}/risks/new`, {...risk, ...measure}, [])
@@ -104,7 +104,7 @@ export async function createCommitteeOfOfficeHolders(
   {secretary, provinceId, treasurer}: FourAccountOffice,
 ) {
   const head = {kind: 'ocsc-subcommittee', unitId: provinceId, name: 'อ.ก.พ.จังหวัด', establishedOn: '1/5/2568'}
-  const committee = await postAccepted(t, secretary, '/committees', head)
+  const committee = await postAndAssertAccepted(t, secretary, '/committees', head)
   const seats = [
     'ผู้ว่าราชการจังหวัด,ประธาน,',
     `${treasurer.name},ข้าราชการที่ได้รับเลือก,กระทรวงการคลัง`,

@@ -7,7 +7,7 @@ import {submitForApproval} from '#services/approvals'
 import {confirmMandate, recordMandate} from '#services/mandates'
 import type {NewMandate} from '#services/mandates/mandate.fields.ts'
 import type {TestResponse} from '../app.ts'
-import {auditOffice, type Staff} from '../audit/audit-office.ts'
+import {type Staff, setUpAuditOffice} from '../audit/audit-office.ts'
 import {createFakePurchases} from '../audit/purchases.ts'
 import {sampleFileBytes} from './files.ts'
 
@@ -16,7 +16,7 @@ type Proposed = {by?: Staff; route?: string; matter?: string; unit?: string; amo
 /** Sets up the audit office with a clerk who submits fake purchases for approval. The governor is the only approver. */
 export async function setUpApprovalOffice(t: ExecutionContext, options: {today?: string} = {}) {
   const bought = createFakePurchases()
-  const office = await auditOffice(t, {...options, modules: [...modules, bought.slice]})
+  const office = await setUpAuditOffice(t, {...options, modules: [...modules, bought.slice]})
   const {deps, id, staff} = office
   await nameOffice(deps)
   const clerk = await staff(null, 'เสมียนตรา')

@@ -28,11 +28,11 @@ export async function setUpPaperSigningOffice(t: ExecutionContext) {
     return String((await row.executeTakeFirstOrThrow()).version)
   }
   const record = async (paper: string, fields: Record<string, string>, by: Staff = office.clerk) =>
-    by.client.upload(`${paper}/paper`, {version: await versionOf(paper), ...fields}, scan)
+    by.client.upload(`${paper}/paper`, {version: await versionOf(paper), ...fields}, sampleScanUpload)
   return {...office, holder, governorId, chiefId, waiting, versionOf, record}
 }
 
-export const scan = {field: 'scan', name: 'แฟ้ม.pdf', bytes: sampleFileBytes.pdf}
+export const sampleScanUpload = {field: 'scan', name: 'แฟ้ม.pdf', bytes: sampleFileBytes.pdf}
 
 export const requestIdFromPath = (paper: string): string => paper.split('/').at(-1) ?? ''
 

@@ -6,13 +6,13 @@ import {type ImportTableDefinition, listUnansweredImportQuestions, readTable} fr
 import {type Client, serve, testDeps} from '../app.ts'
 import {
   applyTableLayouts,
-  type CleanTable,
   type Layout,
   readCleanTable,
+  type TableHeadingsAndRows,
   tableLayouts,
   writeThirdPartyWorkbook,
 } from '../formats/table-forms.ts'
-import {person} from '../people.ts'
+import {createTestPerson} from '../people.ts'
 import {insertExampleUnits} from '../personnel/province.ts'
 
 type SentTablesQuery = {column: string; value: string | null; field: {name: string}}
@@ -21,11 +21,14 @@ type Seen = {reading: {action: string; form: {version: number}; questions: SentT
 export const listImportQuestions = ({reading}: Seen): string[] =>
   reading.questions.map(({column, value}) => value ?? column)
 
-export const workbookWithLayouts = (table: CleanTable, ...forms: Layout[]): Buffer =>
+export const workbookWithLayouts = (table: TableHeadingsAndRows, ...forms: Layout[]): Buffer =>
   writeThirdPartyWorkbook(applyTableLayouts(table, forms))
 
 /** Returns the table with its headings and cell values replaced according to `labels`. */
-export const replaceTableTexts = ({headings, rows}: CleanTable, labels: Record<string, string>): CleanTable => ({
+export const replaceTableTexts = (
+  {headings, rows}: TableHeadingsAndRows,
+  labels: Record<string, string>,
+): TableHeadingsAndRows => ({
   headings: headings.map((each) => labels[each] ?? each),
   rows: rows.map((cells) => cells.map((each) => labels[String(each)] ?? each)),
 })
@@ -33,7 +36,7 @@ export const replaceTableTexts = ({headings, rows}: CleanTable, labels: Record<s
 export async function setUpTableImportOffice(t: ExecutionContext, role: Role) {
   const deps = await testDeps(t)
   const {id, units} = await insertExampleUnits(deps)
-  const {cookie} = await person(deps, {roles: [role], unitId: id('จังหวัดมุกดาหาร')})
+  const {cookie} = await createTestPerson(deps, {roles: [role], unitId: id('จังหวัดมุกดาหาร')})
   const client = (await serve(t, deps)).as(cookie)
   const page = async (at: string | null) => ({...(await client.getJson(at ?? '')).json(), at})
   const upload = (to: string, bytes: Uint8Array) => client.upload(to, {}, {field: 'file', name: 'ก.xlsx', bytes})
@@ -49,7 +52,7 @@ export async function setUpTableImportOffice(t: ExecutionContext, role: Role) {
 
 export function assertSameAcrossLayouts<F extends string>(
   t: ExecutionContext,
-  clean: CleanTable,
+  clean: TableHeadingsAndRows,
   form: ImportTableDefinition<F>,
 ) {
   function read(forms: Layout[]) {

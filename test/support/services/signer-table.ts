@@ -2,7 +2,7 @@
 import type {ExecutionContext, TestFn} from 'ava'
 import {translator} from '#core'
 import type {Client} from '../app.ts'
-import {scan} from '../audit/audit-paper.ts'
+import {sampleScanUpload} from '../audit/audit-paper.ts'
 import {extractFormErrors} from '../audit/audit-plans.ts'
 import {confirmAsSecondPerson, isAwaitingVerification} from '../personnel/comparison.ts'
 import {type FourAccountOffice, setUpFourAccountOffice} from './four-accounts.ts'
@@ -19,7 +19,7 @@ type SignerForm = {
   /** The signer's field, if it is not `signer`. */
   field?: string
   /** The files to upload. The default is one scan in the field `scans`. */
-  files?: (typeof scan)[]
+  files?: (typeof sampleScanUpload)[]
   /**
    * The authorised signer whom the form suggests, by default the governor. The test normally expects that the user who
    * fills in the form is rejected as signer. That check is skipped if this user is the authorised signer.
@@ -54,7 +54,11 @@ export function declareSignerTests(test: TestFn, rows: readonly SignerTestCase[]
       const {text} = await typist.client.get(path)
       const version = /name="version" value="(\d+)"/.exec(text)?.[1] ?? '0'
       const send = ({name}: Named) =>
-        typist.client.upload(form.postTo ?? path, {version, ...form.fields, [field]: name}, form.files ?? scan)
+        typist.client.upload(
+          form.postTo ?? path,
+          {version, ...form.fields, [field]: name},
+          form.files ?? sampleScanUpload,
+        )
       const offers = ({name}: Named) => text.includes(`value="${name}"`)
       t.true(offers(signer), 'the signer is offered')
       const barred = {powerless, ...(signer !== typist && {typist}), ...(concerned && {concerned})}

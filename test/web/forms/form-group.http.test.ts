@@ -8,7 +8,7 @@ import {field, formGroup} from '#web'
 import {buildFieldError, optionalText} from '#web/fields'
 import {serve, testDeps} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
-import {person} from '../../support/people.ts'
+import {createTestPerson} from '../../support/people.ts'
 
 const once = onceOf(test)
 
@@ -83,7 +83,7 @@ async function office(t: ExecutionContext) {
     },
   }
   const deps = await testDeps(t, {modules: [...modules, trial]})
-  return {deps, runs, client: (await serve(t, deps)).as((await person(deps)).cookie)}
+  return {deps, runs, client: (await serve(t, deps)).as((await createTestPerson(deps)).cookie)}
 }
 
 once('a date far from today needs confirmation, even on a custom page that renders only the form', async (t) => {

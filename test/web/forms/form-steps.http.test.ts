@@ -7,7 +7,7 @@ import {field, formGroup} from '#web'
 import {requiredText} from '#web/fields'
 import {serve, testDeps} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
-import {person} from '../../support/people.ts'
+import {createTestPerson} from '../../support/people.ts'
 
 const once = onceOf(test)
 
@@ -61,7 +61,7 @@ async function office(t: ExecutionContext) {
     },
   }
   const deps = await testDeps(t, {modules: [...modules, trial]})
-  return {runs, client: (await serve(t, deps)).as((await person(deps)).cookie)}
+  return {runs, client: (await serve(t, deps)).as((await createTestPerson(deps)).cookie)}
 }
 
 once(

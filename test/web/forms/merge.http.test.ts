@@ -6,7 +6,7 @@ import {field, formGroup} from '#web'
 import {optionalText} from '#web/fields'
 import {type Client, serve, testDeps} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
-import {person} from '../../support/people.ts'
+import {createTestPerson} from '../../support/people.ts'
 import {prefilledValues} from '../../support/personnel/official-form.ts'
 
 const once = onceOf(test)
@@ -53,7 +53,7 @@ async function office(t: ExecutionContext) {
   }
   const deps = await testDeps(t, {modules: [...modules, trial]})
   const nobody = await serve(t, deps)
-  const signIn = async () => nobody.as((await person(deps)).cookie)
+  const signIn = async () => nobody.as((await createTestPerson(deps)).cookie)
   const client = await signIn()
   const changeMeanwhile = (changes: object) => Object.assign(record, changes, {version: record.version + 1})
   return {client, signIn, record, changeMeanwhile, opened: await open(client)}

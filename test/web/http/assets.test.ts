@@ -7,7 +7,7 @@ import test from 'ava'
 import Koa from 'koa'
 import {assetsMiddleware} from '#web'
 import {assetUrl} from '#web/rendering/assets.ts'
-import {ownStylesheets, removeUnusedCss} from '#web/rendering/stylesheet.ts'
+import {appStylesheetNames, removeUnusedCss} from '#web/rendering/stylesheet.ts'
 
 const app = new Koa()
 app.use(assetsMiddleware())
@@ -45,7 +45,7 @@ test('a static file is served as immutable under a URL that contains its content
 
 test('every CSS file except the page-specific files is included in the main stylesheet', (t) => {
   const files = readdirSync('views/assets').filter((name) => name.endsWith('.css') && !name.endsWith('.page.css'))
-  t.deepEqual(files, ownStylesheets.map((name) => `${name}.css`).sort())
+  t.deepEqual(files, appStylesheetNames.map((name) => `${name}.css`).sort())
 })
 
 test('a static file is served with Brotli, with gzip or uncompressed, with identical content', async (t) => {

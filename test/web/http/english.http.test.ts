@@ -2,7 +2,7 @@ import test from 'ava'
 import {createRenderer} from '#web'
 import {serve} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
-import {exampleProvince, seeded} from '../../support/example.ts'
+import {createSeededTestDeps, exampleProvince} from '../../support/example.ts'
 import {quick} from '../../support/marks.ts'
 import {signedInClient} from '../../support/people.ts'
 import {copyViewsWith} from './sample.ts'
@@ -39,7 +39,7 @@ quick(test)('markup next to a translated term is still escaped', (t) => {
 })
 
 onceOf(test)('on an English page an option still submits its Thai value, and JSON responses stay Thai', async (t) => {
-  const deps = await seeded(t, exampleProvince)
+  const deps = await createSeededTestDeps(t, exampleProvince)
   const hr = await signedInClient(deps, await serve(t, deps), 'hr-head')
   const form = await hr.get('/personnel/officials/new?lang=en')
   t.regex(form.text, /value="พนักงานราชการ"[^>]*>(<span[^>]*>)?Government employee</)

@@ -12,8 +12,8 @@ import {
   optionalThaiDate,
   optionalWholeNumber,
   requiredBaht,
+  requiredCheckboxIdsSchema,
   requiredText,
-  requiredTickedIds,
   thaiDate,
   wholeNumber,
   zodErrorToFieldErrors,
@@ -85,10 +85,10 @@ test('a checkbox is parsed as true when ticked and false when absent', (t) => {
 })
 
 test('a list of ticked values is deduplicated, must not be empty, and is limited to what a database query can take', (t) => {
-  t.deepEqual(read(requiredTickedIds(), ['a', 'b', 'a']), ['a', 'b'])
-  t.is(read(requiredTickedIds(), undefined), 'form.choiceRequired')
+  t.deepEqual(read(requiredCheckboxIdsSchema(), ['a', 'b', 'a']), ['a', 'b'])
+  t.is(read(requiredCheckboxIdsSchema(), undefined), 'form.choiceRequired')
   const many = Array.from({length: 34_000}, (_, at) => String(at))
-  t.is(read(requiredTickedIds(), many), 'form.tooMany')
+  t.is(read(requiredCheckboxIdsSchema(), many), 'form.tooMany')
 })
 
 test('all validation errors are reported together, one per field and keyed by the field’s path', (t) => {

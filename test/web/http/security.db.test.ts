@@ -5,7 +5,7 @@ import {appendFieldValue} from '#web/http/body-limits.ts'
 import {resolveClientAddress} from '#web/http/request.ts'
 import {serve, testDeps} from '../../support/app.ts'
 import {quick} from '../../support/marks.ts'
-import {person} from '../../support/people.ts'
+import {createTestPerson} from '../../support/people.ts'
 
 const policy =
   "default-src 'self'; img-src 'self' data:; object-src 'none'; base-uri 'none'; form-action 'self'; frame-ancestors 'none'"
@@ -23,7 +23,7 @@ test('every response, including errors, has the same Content Security Policy, an
 
 test('a POST from another site or a null origin is rejected before its body is read', async (t) => {
   const deps = await testDeps(t)
-  const client = (await serve(t, deps)).as((await person(deps)).cookie)
+  const client = (await serve(t, deps)).as((await createTestPerson(deps)).cookie)
   for (const headers of [
     {origin: 'https://evil.example'},
     {'sec-fetch-site': 'cross-site'},
@@ -48,7 +48,7 @@ quick(test)('HTTP methods other than GET and POST are rejected', async (t) => {
 test('an upload whose Content-Length exceeds the total file limit is rejected before its body arrives', async (t) => {
   const deps = await testDeps(t)
   const {url} = await serve(t, deps)
-  const {cookie} = await person(deps)
+  const {cookie} = await createTestPerson(deps)
   const headers = {origin: url, cookie, 'content-type': 'multipart/form-data; boundary=x', 'content-length': 2e9}
   const sending = request(`${url}/personnel/imports`, {method: 'POST', headers})
   sending.write('--x')
@@ -63,7 +63,7 @@ test('file uploads require a signed-in user, and a body above the size limit is 
   const nobody = await serve(t, deps)
   const file = {field: 'file', name: 'a.csv', bytes: Buffer.from('a')}
   t.is((await nobody.upload('/personnel/imports', {}, file)).location?.startsWith('/sign-in'), true)
-  const {cookie} = await person(deps)
+  const {cookie} = await createTestPerson(deps)
   t.is((await nobody.as(cookie).post('/account', {lang: 'x'.repeat(2_000_000)})).status, 413)
   const next = await nobody.as(cookie).post('/account', {a: 'b'}, {'content-type': 'application/json'})
   t.is(next.status, 400, 'the same connection serves the next request')
@@ -84,7 +84,7 @@ quick(test)(
 test('a body with 500,000 fields is parsed quickly', async (t) => {
   const deps = await testDeps(t)
   const client = await serve(t, deps)
-  await person(deps)
+  await createTestPerson(deps)
   const headers = {origin: client.url, 'content-type': 'application/x-www-form-urlencoded'}
   const before = process.threadCpuUsage()
   const body = `${'a&'.repeat(500_000)}accountName=%E0%B8%81+%zz`
@@ -96,7 +96,7 @@ test('a body with 500,000 fields is parsed quickly', async (t) => {
 
 test('the demo serves direct requests and rejects requests forwarded by a proxy', async (t) => {
   const deps = await testDeps(t, {demo: true})
-  await person(deps)
+  await createTestPerson(deps)
   const client = await serve(t, deps)
   t.is((await client.get('/sign-in')).status, 200)
   t.is((await client.get('/sign-in', {'x-forwarded-for': '10.0.0.1'})).status, 403)

@@ -7,12 +7,12 @@ import {newId} from '#lib'
 import {serve, testDeps} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
 import {tempFolder} from '../../support/folder.ts'
-import {person} from '../../support/people.ts'
+import {createTestPerson} from '../../support/people.ts'
 import {insertExampleUnits} from '../../support/personnel/province.ts'
 
 test('a language chosen in the page header lasts for the visit, until the account’s language is changed', async (t) => {
   const deps = await testDeps(t)
-  const {cookie} = await person(deps)
+  const {cookie} = await createTestPerson(deps)
   const nobody = await serve(t, deps)
   const chosen = await nobody.as(cookie).get('/account?lang=en')
   const kept = /mukda_lang=en/.exec(chosen.headers.get('set-cookie') ?? '')?.[0]
@@ -26,7 +26,7 @@ test('a language chosen in the page header lasts for the visit, until the accoun
 
 test('an upload with too many files is rejected with the names of the excess files', async (t) => {
   const deps = await testDeps(t)
-  const client = (await serve(t, deps)).as((await person(deps)).cookie)
+  const client = (await serve(t, deps)).as((await createTestPerson(deps)).cookie)
   const body = new FormData()
   for (let at = 1; at <= 23; at++) body.append('files', new Blob(['x']), `ภาพ${at}.jpg`)
   const headers = {origin: client.url, cookie: client.cookie ?? '', accept: 'text/html'}
@@ -38,8 +38,8 @@ test('an upload with too many files is rejected with the names of the excess fil
 test('units with the same name have distinct labels in the role assignment form', async (t) => {
   const deps = await testDeps(t)
   await insertExampleUnits(deps)
-  const admin = await person(deps, {roles: ['administrator']})
-  const {accountId} = await person(deps)
+  const admin = await createTestPerson(deps, {roles: ['administrator']})
+  const {accountId} = await createTestPerson(deps)
   const page = await (await serve(t, deps)).as(admin.cookie).getJson(`/accounts/${accountId}/grants/new`)
   const labels = page.json().form.fields.unitId.options.map(({label}: {label: string}) => label)
   const shared = labels.filter((label: string) => label.startsWith('ฝ่ายบริหารทั่วไป'))

@@ -1,7 +1,7 @@
 import test from 'ava'
 import {buildYearSelector} from '#web/rendering/year-choice.ts'
 import {serve} from '../../support/app.ts'
-import {exampleProvince, seeded} from '../../support/example.ts'
+import {createSeededTestDeps, exampleProvince} from '../../support/example.ts'
 import {quick} from '../../support/marks.ts'
 import {signedInClient} from '../../support/people.ts'
 
@@ -55,7 +55,7 @@ const pages = {
 }
 
 test('every yearly page has exactly one year picker, whose arrow opens the year in its label', async (t) => {
-  const deps = await seeded(t, exampleProvince)
+  const deps = await createSeededTestDeps(t, exampleProvince)
   const nobody = await serve(t, deps)
   const shownOn = (text: string) => [...text.matchAll(/class="year-shown">\D*(\d{4})/g)].map(([, year]) => year)
   for (const [account, paths] of Object.entries(pages)) {

@@ -22,7 +22,7 @@ import {databaseTimeoutError, retryDuringFailover} from './errors.ts'
  * A row that can be locked. A locking query must select its table's key, which identifies the row on every cluster
  * node.
  */
-export type Lockable = {id?: unknown; keyHash?: unknown; accountId?: unknown}
+export type LockableRow = {id?: unknown; keyHash?: unknown; accountId?: unknown}
 
 /** Tables whose triggers reject every update. */
 const appendOnlyTables = new Set([

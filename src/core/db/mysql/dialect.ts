@@ -54,7 +54,7 @@ type Db = Pick<Reader, 'getExecutor'>
 export const inCluster = (db: Db): boolean => serversByAdapter.get(db.getExecutor().adapter)?.isCluster === true
 
 /** Whether a cluster has answered no query for a second, as happens while it detects a failed node. */
-export function isClusterSilent(db: Db): boolean {
+export function isClusterUnresponsive(db: Db): boolean {
   const servers = serversByAdapter.get(db.getExecutor().adapter)
   return servers?.isCluster === true && Date.now() - servers.answeredAt > 1000
 }

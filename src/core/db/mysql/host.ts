@@ -52,7 +52,8 @@ export async function withoutQueryTimeout<T>(act: () => Promise<T>): Promise<T> 
  * Ranks a host for new connections, lowest first: 0 is healthy, 1 recently timed out or lost a connection, and 2 failed
  * its health check.
  */
-export const rankHost = (host: DatabaseHost): number => (host.hasFailed ? 2 : Number(host.awayUntil > Date.now()))
+export const rankHostByHealth = (host: DatabaseHost): number =>
+  host.hasFailed ? 2 : Number(host.awayUntil > Date.now())
 
 /** Awaits a host's response. Rejects after `limit` milliseconds, or as soon as the host fails its health check. */
 async function awaitHostResponse<T>(host: DatabaseHost, answer: Promise<T>, limit: number | null): Promise<T> {

@@ -3,11 +3,11 @@
 import {setTimeout as pause} from 'node:timers/promises'
 import type {MysqlPool, MysqlPoolConnection} from 'kysely'
 import {databaseTimeoutError, isHostUnavailableError, markIfTransient, retryDuringFailover} from './errors.ts'
-import {connectToHost, type DatabaseServers, type HostConnection, rankHost, sendStatement} from './host.ts'
+import {connectToHost, type DatabaseServers, type HostConnection, rankHostByHealth, sendStatement} from './host.ts'
 
 async function connectToBestHost(servers: DatabaseServers): Promise<HostConnection> {
   let failure: unknown
-  for (const host of servers.hosts.toSorted((a, b) => rankHost(a) - rankHost(b))) {
+  for (const host of servers.hosts.toSorted((a, b) => rankHostByHealth(a) - rankHostByHealth(b))) {
     try {
       return await connectToHost(host)
     } catch (error) {

@@ -5,7 +5,11 @@ import {createSharedReadTransaction} from './shared-view.ts'
 import {buildRowMapper, type CachedSqliteStatement, readRowsAsArrays, type SqliteHandle} from './statements.ts'
 
 /** Reads committed data without Kysely, whose overhead is larger than most queries' own time. */
-export type DirectReader = <R>(text: string, values: readonly unknown[], inCamelCase?: boolean) => R[] | Promise<R[]>
+export type RawCommittedSqlReader = <R>(
+  text: string,
+  values: readonly unknown[],
+  inCamelCase?: boolean,
+) => R[] | Promise<R[]>
 
 /**
  * Slow queries are moved to a worker thread only after some query has taken this long. The thread needs 25 MB of
@@ -45,11 +49,11 @@ function trackSlowStatements() {
   }
 }
 
-export function createCommittedReader(file: string, reader: SqliteHandle) {
+export function createCommittedDataReader(file: string, reader: SqliteHandle) {
   const slow = trackSlowStatements()
   const view = createSharedReadTransaction(reader.db)
   const thread = createReadingThread(file)
-  const read: DirectReader = <R>(text: string, values: readonly unknown[], inCamelCase = false) => {
+  const read: RawCommittedSqlReader = <R>(text: string, values: readonly unknown[], inCamelCase = false) => {
     const statement = reader.statement(text)
     if (inCamelCase) statement.inCamelCase ??= buildRowMapper(statement.prepared, camelCase)
     const rowOf = inCamelCase ? statement.inCamelCase : statement.rowOf

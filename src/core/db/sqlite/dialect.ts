@@ -15,9 +15,9 @@ import {
   SqliteQueryCompiler,
   ValueNode,
 } from 'kysely'
-import {createCommittedReader, type DirectReader} from './committed-reads.ts'
+import {createCommittedDataReader, type RawCommittedSqlReader} from './committed-reads.ts'
 import {createPageCacheResizer, defaultPageCacheKb} from './growing-cache.ts'
-import {createLargeCommitter} from './large-commits.ts'
+import {createLargeTransactionCommitter} from './large-commits.ts'
 import {createSharedCommitter} from './shared-commits.ts'
 import {createStatementCache, readRowsAsArrays, type SqliteHandle} from './statements.ts'
 
@@ -70,11 +70,14 @@ class EmbeddedCompiler extends SqliteQueryCompiler {
   }
 }
 
-export function createSqliteDialect(file: string, open = connectSqlite): {dialect: Dialect; read: DirectReader} {
+export function createSqliteDialect(
+  file: string,
+  open = connectSqlite,
+): {dialect: Dialect; read: RawCommittedSqlReader} {
   // `secure_delete` overwrites deleted data, so that a destroyed record cannot be recovered from the file.
   const writer = open(file, 'PRAGMA journal_mode = WAL; PRAGMA secure_delete = ON;')
   const reader = open(file, 'PRAGMA query_only = ON; PRAGMA busy_timeout = 50;')
-  const reads = createCommittedReader(file, reader)
+  const reads = createCommittedDataReader(file, reader)
   const dialect: Dialect = {
     createAdapter: () => new EmbeddedAdapter(),
     createQueryCompiler: () => new EmbeddedCompiler(),
@@ -88,13 +91,13 @@ export function createSqliteDialect(file: string, open = connectSqlite): {dialec
 const isRead = ({query, sql}: CompiledQuery): boolean =>
   query.kind === 'SelectQueryNode' || (query.kind === 'RawNode' && /^\s*(select|with)\b/.test(sql))
 
-type Reads = ReturnType<typeof createCommittedReader>
+type Reads = ReturnType<typeof createCommittedDataReader>
 
 type Connection = DatabaseConnection & {begin(): Promise<void>; commit(): Promise<void>; rollback(): Promise<void>}
 
 function embeddedDriver(file: string, writer: SqliteHandle, reader: SqliteHandle, reads: Reads): Driver {
   const cache = createPageCacheResizer(writer.db)
-  const large = createLargeCommitter(writer.db, file, reads.endView)
+  const large = createLargeTransactionCommitter(writer.db, file, reads.endView)
   const writing = createSharedCommitter(writer.db, large.commit, reads.endView)
   const idle: Connection[] = []
   return {

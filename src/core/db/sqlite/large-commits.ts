@@ -16,7 +16,7 @@ const checkpointInWorker = (file: string): Promise<unknown> =>
  * worker. Automatic checkpoints are suspended until the worker finishes. `settled` resolves when no checkpoint is
  * running.
  */
-export function createLargeCommitter(db: DatabaseSync, file: string, beforeCommit: () => void) {
+export function createLargeTransactionCommitter(db: DatabaseSync, file: string, beforeCommit: () => void) {
   let last = Promise.resolve()
   const checkpointNext = async (before: Promise<void>) => {
     await before

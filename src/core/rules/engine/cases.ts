@@ -2,10 +2,10 @@
 
 import type {Rule, RuleCase} from '#core/rules'
 import {Refusal} from '#lib'
-import {shippedCalendar} from '#thai'
+import {buildDefaultHolidayCalendar} from '#thai'
 import type {Catalogue} from './catalogue.ts'
 import {evaluateRule} from './evaluate.ts'
-import {isBreachOfPracticeOnly, toDisplayedOutcome} from './missed.ts'
+import {isBreachWithoutLegalViolation, toDisplayedOutcome} from './missed.ts'
 
 /**
  * A failed test case. `actual` is the outcome found, or `dueOn` or `nextOn` if only that date differs. `problems` says
@@ -39,10 +39,10 @@ async function findCaseFailure(catalogue: Catalogue, rule: Rule, one: RuleCase):
     const found = await evaluateRule(catalogue, rule.id, {
       asOf: one.asOf,
       facts: one.facts,
-      calendar: shippedCalendar(),
+      calendar: buildDefaultHolidayCalendar(),
     })
     if (found.outcome !== one.expect) return {...identity, expected: one.expect, actual: found.outcome}
-    const missed = isBreachOfPracticeOnly(rule, found)
+    const missed = isBreachWithoutLegalViolation(rule, found)
     if (one.missed !== undefined && one.missed !== missed)
       return {
         ...identity,

@@ -2,7 +2,7 @@
 import {readdirSync, readFileSync, statSync} from 'node:fs'
 import {join, relative, sep} from 'node:path'
 import {
-  builtInTerms,
+  builtInRuleFunctions,
   CatalogueError,
   type CatalogueProblem,
   createProblemReporter,
@@ -105,7 +105,7 @@ function parseJson(text: string, report: ReportCatalogueProblem): unknown {
 /** Reports every fact or term whose name is reserved or used twice in its subject. */
 function checkSubjects(subjects: readonly Subject[], problems: CatalogueProblem[]): void {
   for (const subject of subjects) {
-    const taken = ['asOf', ...subjectMetadataKeys, ...Object.keys(builtInTerms)]
+    const taken = ['asOf', ...subjectMetadataKeys, ...Object.keys(builtInRuleFunctions)]
     const names = [...Object.keys(subject.facts), ...Object.keys(subject.terms ?? {})]
     for (const [place, name] of names.entries())
       if (taken.includes(name) || names.indexOf(name) !== place)

@@ -13,10 +13,10 @@ import {
   type Operand,
   type RuleComparison,
   type RuleCondition,
+  type RuleFunctionArgument,
+  type RuleFunctionDefinition,
   type RuleParameters,
-  type RuleTerm,
   type RuleVersion,
-  type TermArgument,
   type TermArgumentValues,
 } from '#core/rules'
 import type {Calendar, Day} from '#thai'
@@ -41,7 +41,7 @@ export type CompiledConditions = ConditionEvaluator & {
 }
 
 type Resolver<T> = (context: EvaluationContext) => T
-type Terms = Readonly<Record<string, RuleTerm>>
+type Terms = Readonly<Record<string, RuleFunctionDefinition>>
 
 const compiled = new WeakMap<RuleVersion, CompiledConditions>()
 
@@ -135,8 +135,8 @@ function compileReference({fact, params}: FactReference, terms: Terms): Resolver
 }
 
 function compileTerm(
-  term: RuleTerm,
-  params: Readonly<Record<string, TermArgument>>,
+  term: RuleFunctionDefinition,
+  params: Readonly<Record<string, RuleFunctionArgument>>,
   terms: Terms,
 ): Resolver<FactValue> {
   const args = Object.entries(params).map(([name, argument]) => ({
@@ -157,9 +157,9 @@ function compileTerm(
 }
 
 function compileArgument(
-  term: RuleTerm,
+  term: RuleFunctionDefinition,
   name: string,
-  argument: TermArgument,
+  argument: RuleFunctionArgument,
   terms: Terms,
 ): Resolver<TermArgumentValues[string] | undefined> {
   if (typeof argument !== 'string' && !Array.isArray(argument))

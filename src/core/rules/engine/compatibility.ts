@@ -4,7 +4,7 @@ import {
   CatalogueError,
   type CatalogueProblem,
   createProblemReporter,
-  isUnconfirmedCertainty,
+  isLegalBasisUnconfirmed,
   type Rule,
   type RuleFile,
   type Subject,
@@ -12,13 +12,13 @@ import {
 import type {Catalogue} from './catalogue.ts'
 import {computeJsonFingerprint} from './fingerprint.ts'
 import {isObject} from './read-reference.ts'
-import {buildRuleVersion, parseVersionLogic} from './read-version.ts'
+import {buildRuleVersion, parseRuleVersionLogic} from './read-version.ts'
 import {type LegacyRuleFormat, legacyFormatsByRule, supersededConditions} from './released-rules.ts'
 
 type FileVersion = RuleFile['versions'][number]
 
 /** Identifies what a version checks, without the parts that an office may change: dates, numbers and notes. */
-export function conditionsFingerprint(subject: string, version: FileVersion): string {
+export function computeRuleConditionsFingerprint(subject: string, version: FileVersion): string {
   const {from, to, note, settings, parameters, ...conditions} = version
   const withoutNumbers = Object.entries(parameters).map(([name, value]) => [name, typeof value === 'number' || value])
   return computeJsonFingerprint([subject, conditions, Object.fromEntries(withoutNumbers)])
@@ -30,10 +30,12 @@ export function conditionsFingerprint(subject: string, version: FileVersion): st
  * @returns null if the file needs no upgrade, or has conditions that were never released
  */
 export function upgradeRuleFile(shipped: RuleFile, file: RuleFile): RuleFile | null {
-  const current = shipped.versions.map((version) => conditionsFingerprint(shipped.subject, version))
-  const outdated = file.versions.filter((version) => !current.includes(conditionsFingerprint(file.subject, version)))
+  const current = shipped.versions.map((version) => computeRuleConditionsFingerprint(shipped.subject, version))
+  const outdated = file.versions.filter(
+    (version) => !current.includes(computeRuleConditionsFingerprint(file.subject, version)),
+  )
   const wasReleased = (version: FileVersion) =>
-    supersededConditions[shipped.id]?.includes(conditionsFingerprint(file.subject, version))
+    supersededConditions[shipped.id]?.includes(computeRuleConditionsFingerprint(file.subject, version))
   if (outdated.length === 0 || !outdated.every(wasReleased)) return null
   const {subject, summary, sentences} = shipped
   const versions = file.versions.map((version) =>
@@ -53,7 +55,7 @@ function upgradeVersion(shipped: RuleFile, {citation}: RuleFile, old: FileVersio
   const isSetting = (name: string) =>
     retained.includes(name)
       ? old.settings.includes(name)
-      : current.settings.includes(name) || isUnconfirmedCertainty(citation.certainty)
+      : current.settings.includes(name) || isLegalBasisUnconfirmed(citation.certainty)
   return {
     ...current,
     from: old.from,
@@ -87,7 +89,7 @@ function withConditions(rule: Rule, subject: Subject, {conditions}: LegacyRuleFo
   const problems: CatalogueProblem[] = []
   const versions = rule.file.versions.map(({from, to, parameters, settings}) => {
     const version = {from, to, parameters, settings, ...conditions}
-    const meaning = parseVersionLogic(version, 'formerFacts', subject, createProblemReporter(rule.id, problems))
+    const meaning = parseRuleVersionLogic(version, 'formerFacts', subject, createProblemReporter(rule.id, problems))
     if (!meaning) throw new CatalogueError(problems)
     return buildRuleVersion({...rule.file, subject: subject.name}, version, meaning)
   })

@@ -3,12 +3,12 @@
 export {type RuleCasesResult, runRuleCases} from './cases.ts'
 export {type Catalogue, loadCatalogue, readOneRule} from './catalogue.ts'
 export {getCompiledConditions} from './closures.ts'
-export {conditionsFingerprint, upgradeRuleFile} from './compatibility.ts'
+export {computeRuleConditionsFingerprint, upgradeRuleFile} from './compatibility.ts'
 export {computeRuleOutcome, evaluateCompiledRule, requireCatalogueRule} from './evaluate.ts'
 export {evaluateSubjects, type SubjectEvaluation} from './evaluate-many.ts'
 export {computeJsonFingerprint} from './fingerprint.ts'
 export {noMissingRuleData} from './judge.ts'
-export {isBreachOfPracticeOnly, listUnconfirmedRuleParameters, toDisplayedOutcome} from './missed.ts'
+export {isBreachWithoutLegalViolation, listUnconfirmedRuleParameters, toDisplayedOutcome} from './missed.ts'
 export {
   findPeriodsInForce,
   listRulePeriods,

@@ -1,8 +1,8 @@
 // Distinguishes a breach of law from missing only a practice, a goal, or a deadline or number that the office set.
 import {
   type Evaluation,
-  evaluateConditionWith,
-  isUnconfirmedCertainty,
+  evaluateConditionWithPredicate,
+  isLegalBasisUnconfirmed,
   listRuleComparisons,
   type Outcome,
   type Rule,
@@ -14,7 +14,7 @@ import {
 type Breach = Pick<Evaluation, 'outcome' | 'version' | 'reasons'>
 
 /** Whether a result has the outcome `breached` although no law is known to be broken. */
-export function isBreachOfPracticeOnly(rule: Rule, evaluation: Breach): boolean {
+export function isBreachWithoutLegalViolation(rule: Rule, evaluation: Breach): boolean {
   if (evaluation.outcome !== 'breached') return false
   const {severity, citation, sentences} = rule
   if (severity === 'low' || citation.certainty === 'practice' || citation.certainty === 'doubtful') return true
@@ -27,7 +27,7 @@ export function isBreachOfPracticeOnly(rule: Rule, evaluation: Breach): boolean 
   // whether all such numbers have since been verified against the legal text.
   const settings = rule.file.versions.flatMap((each) => each.settings)
   const isFound = settings.length > 0 && settings.every((name) => citation.numbers?.[name])
-  return isMarked && (isUnconfirmedCertainty(citation.certainty) || !isFound)
+  return isMarked && (isLegalBasisUnconfirmed(citation.certainty) || !isFound)
 }
 
 /** Lists the parameters of a rule version whose values are not among those confirmed in the cited legal text. */
@@ -49,8 +49,8 @@ function failsOnlyByParameters(
   // passed. If that deadline rests on an unconfirmed number, the failure is not known to break the law.
   const mayWait = (leaf: RuleComparison) =>
     usesOwn(dueOn) && !numbersIn(leaf).some((name) => numbersIn(dueOn).includes(name))
-  if (applies && !evaluateConditionWith(applies, (leaf) => passes(leaf) && !usesOwn(leaf))) return true
-  return evaluateConditionWith(requires, (leaf) => passes(leaf) || usesOwn(leaf) || mayWait(leaf))
+  if (applies && !evaluateConditionWithPredicate(applies, (leaf) => passes(leaf) && !usesOwn(leaf))) return true
+  return evaluateConditionWithPredicate(requires, (leaf) => passes(leaf) || usesOwn(leaf) || mayWait(leaf))
 }
 
 /**

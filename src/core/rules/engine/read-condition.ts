@@ -20,8 +20,8 @@ import {
   parseFactReference,
   parseRuleParameterName,
   type RuleParseScope,
-  reportAndReturnFalse,
   reportAndReturnNull,
+  reportRuleParseProblem,
   reportUnknownName,
 } from './read-reference.ts'
 
@@ -106,12 +106,12 @@ function operatorFits(
   const fact = findFactDeclaration(scope.subject, left.fact)
   const place = `${property}.operator`
   if (!operator.on.includes(type))
-    return reportAndReturnFalse(scope, place, 'operatorOnType', {operator: name, type, types: operator.on.join(', ')})
+    return reportRuleParseProblem(scope, place, 'operatorOnType', {operator: name, type, types: operator.on.join(', ')})
   if (name === 'known' && fact && !isNullableFact(fact))
-    return reportAndReturnFalse(scope, place, 'alwaysKnown', {fact: left.fact})
+    return reportRuleParseProblem(scope, place, 'alwaysKnown', {fact: left.fact})
   const unsure = fact ? isNullableFact(fact) && !nonNullFacts.has(left.fact) : true
   if (operator.denies && unsure)
-    return reportAndReturnFalse(scope, place, 'firesOnNone', {operator: name, fact: left.fact})
+    return reportRuleParseProblem(scope, place, 'firesOnNone', {operator: name, fact: left.fact})
   return true
 }
 

@@ -6,10 +6,10 @@ import {
   findClosestName,
   findFactDeclaration,
   type ReportCatalogueProblem,
-  type RuleTerm,
+  type RuleFunctionArgument,
+  type RuleFunctionDefinition,
+  type RuleFunctionParameter,
   type Subject,
-  type TermArgument,
-  type TermParam,
 } from '#core/rules'
 import {isDay} from '#thai'
 
@@ -19,7 +19,7 @@ import {isDay} from '#thai'
  */
 export type RuleParseScope = {
   subject: Subject
-  terms: Readonly<Record<string, RuleTerm>>
+  terms: Readonly<Record<string, RuleFunctionDefinition>>
   parameters: ReadonlyMap<string, FactType>
   used: Set<string>
   report: ReportCatalogueProblem
@@ -60,20 +60,20 @@ export function parseFactReference(
 
 function readTerm(
   name: string,
-  term: RuleTerm,
+  term: RuleFunctionDefinition,
   params: unknown,
   property: string,
   scope: RuleParseScope,
 ): WithFactType<FactReference> | null {
   if (!isObject(params))
     return reportAndReturnNull(scope, `${property}.params`, 'paramsMissing', {term: name, names: paramNames(term)})
-  const read: Record<string, TermArgument> = {}
+  const read: Record<string, RuleFunctionArgument> = {}
   let sound = true
   for (const [param, written] of Object.entries(params)) {
     const declared = Object.hasOwn(term.params, param) ? term.params[param] : undefined
     const argument = declared
       ? readArgument(declared, written, `${property}.params.${param}`, scope)
-      : reportAndReturnNull<TermArgument>(scope, `${property}.params.${param}`, 'unknownParam', {
+      : reportAndReturnNull<RuleFunctionArgument>(scope, `${property}.params.${param}`, 'unknownParam', {
           param,
           term: name,
           names: paramNames(term),
@@ -83,7 +83,7 @@ function readTerm(
   }
   for (const [param, declared] of Object.entries(term.params)) {
     if (declared.optional || param in params) continue
-    sound = reportAndReturnFalse(scope, `${property}.params.${param}`, 'missing')
+    sound = reportRuleParseProblem(scope, `${property}.params.${param}`, 'missing')
   }
   if (term.exactlyOne && term.exactlyOne.filter((param) => param in params).length !== 1)
     return reportAndReturnNull(scope, `${property}.params`, 'exactlyOne', {
@@ -94,11 +94,11 @@ function readTerm(
 }
 
 function readArgument(
-  declared: TermParam,
+  declared: RuleFunctionParameter,
   written: unknown,
   property: string,
   scope: RuleParseScope,
-): TermArgument | null {
+): RuleFunctionArgument | null {
   if (declared.from === 'parameter') return parseRuleParameterName(written, declared.type, property, scope)
   if (declared.from === 'fact') return readFactArgument(declared, written, property, scope)
   if (!Array.isArray(written) || written.length === 0) return reportAndReturnNull(scope, property, 'listOfFacts')
@@ -107,7 +107,7 @@ function readArgument(
 }
 
 function readFactArgument(
-  declared: TermParam,
+  declared: RuleFunctionParameter,
   written: unknown,
   property: string,
   scope: RuleParseScope,
@@ -147,7 +147,7 @@ const listNamesInScope = (scope: RuleParseScope): string[] => [
   ...Object.keys(scope.terms),
 ]
 
-const paramNames = (term: RuleTerm): string => Object.keys(term.params).join(', ')
+const paramNames = (term: RuleFunctionDefinition): string => Object.keys(term.params).join(', ')
 
 /** Reports a problem and returns null in place of what could not be read. */
 export function reportAndReturnNull<T>(
@@ -160,7 +160,7 @@ export function reportAndReturnNull<T>(
   return null
 }
 
-export function reportAndReturnFalse(
+export function reportRuleParseProblem(
   scope: RuleParseScope,
   property: string,
   key: string,

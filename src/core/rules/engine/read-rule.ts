@@ -15,7 +15,7 @@ import {
 } from '#core/rules'
 import {addDays} from '#thai'
 import {isObject, reportUnknownName} from './read-reference.ts'
-import {buildRuleVersion, parseVersionLogic, type RuleVersionLogic} from './read-version.ts'
+import {buildRuleVersion, parseRuleVersionLogic, type RuleVersionLogic} from './read-version.ts'
 import {validateSentenceTemplates} from './sentence-problems.ts'
 
 export type RuleSource = {place: string; rule: unknown; cases: unknown}
@@ -66,7 +66,7 @@ function parseAllVersionLogic(
 ): (RuleVersionLogic | null)[] {
   const versions = isObject(raw) && Array.isArray(raw.versions) ? raw.versions : []
   return versions.map((version, index) =>
-    isObject(version) ? parseVersionLogic(version, `versions[${index}]`, subject, report) : null,
+    isObject(version) ? parseRuleVersionLogic(version, `versions[${index}]`, subject, report) : null,
   )
 }
 

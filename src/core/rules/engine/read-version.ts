@@ -1,15 +1,15 @@
 // Reads one dated version of a rule: its parameters, its conditions and its deadlines.
 import {
-  builtInTerms,
+  builtInRuleFunctions,
   type ConditionalRuleDate,
   findFactDeclaration,
   type ReportCatalogueProblem,
   type RuleCondition,
   type RuleFile,
+  type RuleFunctionArgument,
   type RuleParameters,
   type RuleVersion,
   type Subject,
-  type TermArgument,
 } from '#core/rules'
 import {computeJsonFingerprint} from './fingerprint.ts'
 import {parseRootCondition} from './read-condition.ts'
@@ -38,13 +38,13 @@ export type RuleVersionLogic = Pick<
  * Parses the conditions and deadlines of a rule version. Reports the problems under `property` and returns null if they
  * are invalid.
  */
-export function parseVersionLogic(
+export function parseRuleVersionLogic(
   raw: Record<string, unknown>,
   property: string,
   subject: Subject,
   report: ReportCatalogueProblem,
 ): RuleVersionLogic | null {
-  const terms = {...builtInTerms, ...subject.terms}
+  const terms = {...builtInRuleFunctions, ...subject.terms}
   const scope: RuleParseScope = {subject, terms, parameters: parameterTypes(raw.parameters), used: new Set(), report}
   const onDay = raw.onDay === undefined ? null : readOnDay(raw.onDay, `${property}.onDay`, scope)
   const applies = optionalRoot(raw.applies, `${property}.applies`, scope)
@@ -105,7 +105,7 @@ const asList = (step: ConditionalRuleDate | null): ConditionalRuleDate[] | null 
 function readStep(written: unknown, property: string, scope: RuleParseScope): ConditionalRuleDate | null {
   if (!isObject(written)) return reportAndReturnNull(scope, property, 'notDay')
   const {when, ...rest} = written
-  const node = 'fact' in rest ? rest : {fact: 'later', params: rest as Record<string, TermArgument>}
+  const node = 'fact' in rest ? rest : {fact: 'later', params: rest as Record<string, RuleFunctionArgument>}
   const day = parseFactReference(node, property, scope)
   const condition = when === undefined ? undefined : parseRootCondition(when, `${property}.when`, scope)
   if (!day || condition === null) return null

@@ -10,7 +10,7 @@ import {legacyPersonnelRuleConditions} from './former-facts/personnel.ts'
 import {legacyYearlyRuleConditions} from './former-facts/yearly.ts'
 
 /**
- * For each rule, the `conditionsFingerprint` of every set of conditions that was released and later replaced. A rule
+ * For each rule, the `computeRuleConditionsFingerprint` of every set of conditions that was released and later replaced. A rule
  * file with such conditions is upgraded to the current conditions. A file with any other conditions is refused.
  */
 export const supersededConditions: Readonly<Record<string, readonly string[]>> = {

@@ -1,15 +1,15 @@
 // The logic of the commands `rules list`, `rules test` and `rules eval`. The caller parses arguments, reads files and
 // sets the exit status.
 
-import type {Bilingual, Certainty, Evaluation, Facts, Severity} from '#core/rules'
+import type {Bilingual, Evaluation, Facts, LegalBasisCertainty, Severity} from '#core/rules'
 import {breachState} from '#core/rules'
 import {type Message, Refusal} from '#lib'
-import {type Day, shippedCalendar} from '#thai'
+import {buildDefaultHolidayCalendar, type Day} from '#thai'
 import {type RuleCasesResult, runRuleCases} from './cases.ts'
 import type {Catalogue} from './catalogue.ts'
 import {adaptRuleToInputFormat} from './compatibility.ts'
 import {evaluateRule, requireCatalogueRule} from './evaluate.ts'
-import {isBreachOfPracticeOnly} from './missed.ts'
+import {isBreachWithoutLegalViolation} from './missed.ts'
 import {isObject} from './read-reference.ts'
 
 /** A command's output and exit status: 0 for success, 1 for a failed test or a breach, 2 for invalid input. */
@@ -20,7 +20,7 @@ export type RuleListing = {
   subject: string
   severity: Severity
   title: Bilingual
-  certainty: Certainty
+  certainty: LegalBasisCertainty
   versions: {
     from: Day
     to: Day | null
@@ -101,12 +101,12 @@ async function evaluateEntry(
     const evaluation = await evaluateRule({...catalogue, rules}, rule, {
       asOf: asOf as Day,
       facts,
-      calendar: shippedCalendar(),
+      calendar: buildDefaultHolidayCalendar(),
     })
     const isLate = breachState(applicable, evaluation, {facts: facts as Facts, asOf: asOf as Day}) === 'late'
     return {
       ...evaluation,
-      ...(isBreachOfPracticeOnly(applicable, evaluation) && {missed: true}),
+      ...(isBreachWithoutLegalViolation(applicable, evaluation) && {missed: true}),
       ...(isLate && {late: true}),
     }
   } catch (error) {

@@ -1,4 +1,4 @@
-import {chooseCatalogue} from '../../language.ts'
+import {chooseDemoTextsByLanguage} from '../../language.ts'
 import {annualReport as englishAnnualReport} from './en/annual-report.ts'
 import {auditors as englishAuditors} from './en/auditors.ts'
 import {otherFindings as englishOtherFindings} from './en/other-findings.ts'
@@ -14,10 +14,10 @@ import {programmes as thaiProgrammes} from './th/programmes.ts'
 import {torts as thaiTorts} from './th/torts.ts'
 import {universe as thaiUniverse} from './th/universe.ts'
 
-export const annualReportText = chooseCatalogue(thaiAnnualReport, englishAnnualReport)
-export const auditorsText = chooseCatalogue(thaiAuditors, englishAuditors)
-export const otherFindingsText = chooseCatalogue(thaiOtherFindings, englishOtherFindings)
-export const planningText = chooseCatalogue(thaiPlanning, englishPlanning)
-export const programmesText = chooseCatalogue(thaiProgrammes, englishProgrammes)
-export const tortsText = chooseCatalogue(thaiTorts, englishTorts)
-export const universeText = chooseCatalogue(thaiUniverse, englishUniverse)
+export const annualReportText = chooseDemoTextsByLanguage(thaiAnnualReport, englishAnnualReport)
+export const auditorsText = chooseDemoTextsByLanguage(thaiAuditors, englishAuditors)
+export const otherFindingsText = chooseDemoTextsByLanguage(thaiOtherFindings, englishOtherFindings)
+export const planningText = chooseDemoTextsByLanguage(thaiPlanning, englishPlanning)
+export const programmesText = chooseDemoTextsByLanguage(thaiProgrammes, englishProgrammes)
+export const tortsText = chooseDemoTextsByLanguage(thaiTorts, englishTorts)
+export const universeText = chooseDemoTextsByLanguage(thaiUniverse, englishUniverse)

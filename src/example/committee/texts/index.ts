@@ -1,4 +1,4 @@
-import {chooseCatalogue} from '../../language.ts'
+import {chooseDemoTextsByLanguage} from '../../language.ts'
 import {committees as englishCommittees} from './en/committees.ts'
 import {meetings as englishMeetings} from './en/meetings.ts'
 import {offers as englishOffers} from './en/offers.ts'
@@ -8,7 +8,7 @@ import {meetings as thaiMeetings} from './th/meetings.ts'
 import {offers as thaiOffers} from './th/offers.ts'
 import {oversight as thaiOversight} from './th/oversight.ts'
 
-export const committeesText = chooseCatalogue(thaiCommittees, englishCommittees)
-export const meetingsText = chooseCatalogue(thaiMeetings, englishMeetings)
-export const offersText = chooseCatalogue(thaiOffers, englishOffers)
-export const oversightText = chooseCatalogue(thaiOversight, englishOversight)
+export const committeesText = chooseDemoTextsByLanguage(thaiCommittees, englishCommittees)
+export const meetingsText = chooseDemoTextsByLanguage(thaiMeetings, englishMeetings)
+export const offersText = chooseDemoTextsByLanguage(thaiOffers, englishOffers)
+export const oversightText = chooseDemoTextsByLanguage(thaiOversight, englishOversight)

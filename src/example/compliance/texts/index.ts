@@ -1,5 +1,5 @@
-import {chooseCatalogue} from '../../language.ts'
+import {chooseDemoTextsByLanguage} from '../../language.ts'
 import {compliance as englishCompliance} from './en/compliance.ts'
 import {compliance as thaiCompliance} from './th/compliance.ts'
 
-export const complianceText = chooseCatalogue(thaiCompliance, englishCompliance)
+export const complianceText = chooseDemoTextsByLanguage(thaiCompliance, englishCompliance)

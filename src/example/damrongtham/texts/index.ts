@@ -1,4 +1,4 @@
-import {chooseCatalogue} from '../../language.ts'
+import {chooseDemoTextsByLanguage} from '../../language.ts'
 import {cases as englishCases} from './en/cases.ts'
 import {desk as englishDesk} from './en/desk.ts'
 import {field as englishField} from './en/field.ts'
@@ -10,8 +10,8 @@ import {field as thaiField} from './th/field.ts'
 import {handling as thaiHandling} from './th/handling.ts'
 import {permits as thaiPermits} from './th/permits.ts'
 
-export const casesText = chooseCatalogue(thaiCases, englishCases)
-export const deskText = chooseCatalogue(thaiDesk, englishDesk)
-export const fieldText = chooseCatalogue(thaiField, englishField)
-export const handlingText = chooseCatalogue(thaiHandling, englishHandling)
-export const permitsText = chooseCatalogue(thaiPermits, englishPermits)
+export const casesText = chooseDemoTextsByLanguage(thaiCases, englishCases)
+export const deskText = chooseDemoTextsByLanguage(thaiDesk, englishDesk)
+export const fieldText = chooseDemoTextsByLanguage(thaiField, englishField)
+export const handlingText = chooseDemoTextsByLanguage(thaiHandling, englishHandling)
+export const permitsText = chooseDemoTextsByLanguage(thaiPermits, englishPermits)

@@ -1,4 +1,4 @@
-import {chooseCatalogue} from '../../language.ts'
+import {chooseDemoTextsByLanguage} from '../../language.ts'
 import {ethics as englishEthics} from './en/ethics.ts'
 import {openness as englishOpenness} from './en/openness.ts'
 import {pmqa as englishPmqa} from './en/pmqa.ts'
@@ -6,6 +6,6 @@ import {ethics as thaiEthics} from './th/ethics.ts'
 import {openness as thaiOpenness} from './th/openness.ts'
 import {pmqa as thaiPmqa} from './th/pmqa.ts'
 
-export const ethicsText = chooseCatalogue(thaiEthics, englishEthics)
-export const opennessText = chooseCatalogue(thaiOpenness, englishOpenness)
-export const pmqaText = chooseCatalogue(thaiPmqa, englishPmqa)
+export const ethicsText = chooseDemoTextsByLanguage(thaiEthics, englishEthics)
+export const opennessText = chooseDemoTextsByLanguage(thaiOpenness, englishOpenness)
+export const pmqaText = chooseDemoTextsByLanguage(thaiPmqa, englishPmqa)

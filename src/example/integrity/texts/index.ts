@@ -1,4 +1,4 @@
-import {chooseCatalogue} from '../../language.ts'
+import {chooseDemoTextsByLanguage} from '../../language.ts'
 import {complaints as englishComplaints} from './en/complaints.ts'
 import {gifts as englishGifts} from './en/gifts.ts'
 import {minorCases as englishMinorCases} from './en/minor-cases.ts'
@@ -10,8 +10,8 @@ import {minorCases as thaiMinorCases} from './th/minor-cases.ts'
 import {office as thaiOffice} from './th/office.ts'
 import {seriousCases as thaiSeriousCases} from './th/serious-cases.ts'
 
-export const complaintsText = chooseCatalogue(thaiComplaints, englishComplaints)
-export const giftsText = chooseCatalogue(thaiGifts, englishGifts)
-export const minorCasesText = chooseCatalogue(thaiMinorCases, englishMinorCases)
-export const officeText = chooseCatalogue(thaiOffice, englishOffice)
-export const seriousCasesText = chooseCatalogue(thaiSeriousCases, englishSeriousCases)
+export const complaintsText = chooseDemoTextsByLanguage(thaiComplaints, englishComplaints)
+export const giftsText = chooseDemoTextsByLanguage(thaiGifts, englishGifts)
+export const minorCasesText = chooseDemoTextsByLanguage(thaiMinorCases, englishMinorCases)
+export const officeText = chooseDemoTextsByLanguage(thaiOffice, englishOffice)
+export const seriousCasesText = chooseDemoTextsByLanguage(thaiSeriousCases, englishSeriousCases)

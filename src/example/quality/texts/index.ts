@@ -1,5 +1,5 @@
-import {chooseCatalogue} from '../../language.ts'
+import {chooseDemoTextsByLanguage} from '../../language.ts'
 import {quality as englishQuality} from './en/quality.ts'
 import {quality as thaiQuality} from './th/quality.ts'
 
-export const qualityText = chooseCatalogue(thaiQuality, englishQuality)
+export const qualityText = chooseDemoTextsByLanguage(thaiQuality, englishQuality)

@@ -1,5 +1,5 @@
-import {chooseCatalogue} from '../../language.ts'
+import {chooseDemoTextsByLanguage} from '../../language.ts'
 import {rounds as englishRounds} from './en/rounds.ts'
 import {rounds as thaiRounds} from './th/rounds.ts'
 
-export const roundsText = chooseCatalogue(thaiRounds, englishRounds)
+export const roundsText = chooseDemoTextsByLanguage(thaiRounds, englishRounds)

@@ -5,7 +5,7 @@ import {responseFilesSubject} from '../follow-up/finding/answer/answer.ts'
 import {findingEditionSubject} from '../follow-up/finding/edition/edition.ts'
 import {
   agencyFindingSubject,
-  progressFilesSubject,
+  progressReportFilesSubject,
   verificationFilesSubject,
 } from '../follow-up/finding/follow-up/follow-up.ts'
 import {externalReplyFileSubject} from '../follow-up/finding/others/others.ts'
@@ -57,7 +57,7 @@ export const engagementDependentTables: readonly DependentTable[] = [
   findingChild('findingEdition', {subjects: [findingEditionSubject]}),
   findingChild('resultFinding', {words: []}),
   findingChild('findingResponse', {subjects: [responseFilesSubject]}),
-  findingChild('followUp', {subjects: [progressFilesSubject, verificationFilesSubject]}),
+  findingChild('followUp', {subjects: [progressReportFilesSubject, verificationFilesSubject]}),
   findingChild('sourceReply', {subjects: [externalReplyFileSubject]}),
   findingChild('ledgerFinding', {words: []}),
   findingChild('tortCase', {subjects: ['TortCase']}),

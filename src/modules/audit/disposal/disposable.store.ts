@@ -5,13 +5,13 @@
 import {sql} from 'kysely'
 import {type Ability, inBatches, lockRow, type Reader, type Tx, translator} from '#core'
 import {deleteResultsOfRecords} from '#modules/compliance'
-import {endGrantsOverRecord} from '#services/accounts'
+import {endRecordScopedGrants} from '#services/accounts'
 import {
-  type DisposableContent,
+  type DisposableRecordSearchContent,
   type DisposableRecordType,
   type EndedRecord,
   extractRowTexts,
-  wipeServiceData,
+  wipeDataAttachedToRecords,
 } from '#services/disposal'
 import type {Day} from '#thai'
 import {engagementRuleSubject} from '../fieldwork/engagement/engagement.rule-subject.ts'
@@ -125,7 +125,7 @@ const clearedColumns = {
 /**
  * Collects the engagement's texts and its auditors' names. The names of users who merely entered the data are left out.
  */
-async function loadEngagementContent(db: Reader, id: string): Promise<DisposableContent> {
+async function loadEngagementContent(db: Reader, id: string): Promise<DisposableRecordSearchContent> {
   const rows = await loadEngagementTextRows(db, await collectEngagementRowIds(db, id))
   const texts = rows.flatMap(extractRowTexts)
   const officials = new Set(rows.map((row) => String(row.officialId ?? row.auditorId ?? '')))
@@ -146,11 +146,11 @@ async function destroy(tx: Tx, id: string): Promise<void> {
 
   const peer = {role: 'peer-reviewer', scopeKind: 'engagement', scopeId: id} as const
   for (const {accountId} of await listEngagementPeers(db, id))
-    await endGrantsOverRecord(tx, accountId, peer, {unitId: row.unitId, reason: placeholder})
+    await endRecordScopedGrants(tx, accountId, peer, {unitId: row.unitId, reason: placeholder})
   // The order matters: evidence references the files, so it is deleted first. Sign-offs and follow-ups can be deleted
   // only after the audit trail records the wipe.
   await db.deleteFrom('evidence').where('engagementId', '=', id).execute()
-  await wipeServiceData(tx, records)
+  await wipeDataAttachedToRecords(tx, records)
   await deleteEngagementDependents(db, ids)
   await inBatches([...ids.values()].flat(), (some) => db.deleteFrom('searchEntry').where('id', 'in', some).execute())
   await deleteResultsOfRecords(tx, engagementRuleSubject.subject.name, [id])

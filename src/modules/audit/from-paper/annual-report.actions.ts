@@ -6,7 +6,11 @@ import {createApprovalSigningPolicyLoader} from '#services/approvals'
 import {markFromPaper, type OnPaperHandler, type ScannedPaper} from '#services/from-paper'
 import {type Day, fiscalYearOf} from '#thai'
 import {beginAnnualReport} from '../follow-up/annual-report/annual-report.actions.ts'
-import {annualReportById, annualReportOfYear, annualReports} from '../follow-up/annual-report/annual-report.store.ts'
+import {
+  annualReportById,
+  annualReports,
+  findAnnualReportByYear,
+} from '../follow-up/annual-report/annual-report.store.ts'
 import {annualReportApprovalKey, isFirstDraft} from '../follow-up/annual-report/annual-report.ts'
 
 function assertYearBegun(year: number, doneOn: Day): void {
@@ -25,7 +29,7 @@ export async function recordAnnualReportFromPaper(
 ) {
   if (year >= fiscalYearOf(tx.today)) throw invalidField('year', 'form.choiceUnknown')
   assertYearBegun(year, paper.doneOn)
-  const id = (await annualReportOfYear(tx.db, unitId, year))?.id ?? (await beginAnnualReport(tx, unitId, year))
+  const id = (await findAnnualReportByYear(tx.db, unitId, year))?.id ?? (await beginAnnualReport(tx, unitId, year))
   const row = await annualReports.lockForUpdate(tx, id, 'propose', null)
   if (!isFirstDraft(row)) throw invalidField('year', 'annualReport.problem.there', {year})
   await annualReports.change(tx, row, {state: 'noted', notedOn: paper.doneOn}, 'noted', {after: {day: paper.doneOn}})

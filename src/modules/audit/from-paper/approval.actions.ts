@@ -13,7 +13,7 @@ import {listPaperEntries, markFromPaper, type OnPaperHandler, type PaperEntryTar
 import type {Day} from '#thai'
 import {publishCharter} from '../planning/charter/audit-charter.actions.ts'
 import {charterById, charters, listCharterReviews, listUnitCharters} from '../planning/charter/audit-charter.store.ts'
-import {charterMatter} from '../planning/charter/audit-charter.ts'
+import {charterApprovalKindName} from '../planning/charter/audit-charter.ts'
 import {lockDraftLongTermPlan} from '../planning/long-term-plan/long-term-audit-plan.actions.ts'
 import {
   listLongTermEditions,
@@ -33,7 +33,7 @@ import {
   withdrawCharterDecision,
   withdrawLongTermPlanDecision,
 } from './decision-withdrawal.actions.ts'
-import {listCorrectableLongTermParts} from './plan-parts.ts'
+import {listLongTermPlanCorrectionLinks} from './plan-parts.ts'
 
 /**
  * Records that a document was approved on paper, and creates its approval request as already approved. `matter` is the
@@ -87,7 +87,7 @@ export async function recordCharterApproval(
   if (row.state !== 'draft') throw conflict('audit.problem.notADraft')
   assertApprovalDateOrder(input.doneOn, id, await listUnitCharters(tx.db, [row.unitId]))
   await charters.update(tx, row, {state: 'proposed'})
-  await approveFromPaper(tx, deps, charterMatter, {subjectId: id, unitId: row.unitId}, input)
+  await approveFromPaper(tx, deps, charterApprovalKindName, {subjectId: id, unitId: row.unitId}, input)
   const {publishedOn, publishedLetter} = input
   if (publishedOn === null || publishedLetter === null) return
   const {version} = await charters.locked(tx, id, null)
@@ -97,7 +97,7 @@ export async function recordCharterApproval(
 export const charterApprovedOnPaperHandler: OnPaperHandler = {
   label: 'auditPaper.act.approved',
   subject: 'AuditCharter',
-  power: createApprovalSigningPolicyLoader(charterMatter),
+  power: createApprovalSigningPolicyLoader(charterApprovalKindName),
   mayKeep: async (_, ability, entry) => can(ability, 'propose', 'AuditCharter', entry),
   async correct(tx, entry, facts, deps) {
     const row = await charters.locked(tx, entry.subjectId, null)
@@ -143,7 +143,7 @@ export const longTermPlanApprovedOnPaperHandler: OnPaperHandler = {
   label: 'auditPaper.act.approved',
   subject: 'LongTermAuditPlan',
   power: createApprovalSigningPolicyLoader(longTermPlanMatter),
-  parts: listCorrectableLongTermParts,
+  parts: listLongTermPlanCorrectionLinks,
   mayKeep: async (_, ability, entry) => can(ability, 'propose', 'LongTermAuditPlan', entry),
   async correct(tx, entry, facts, deps) {
     const row = await longTermPlans.locked(tx, entry.subjectId, null)

@@ -1,22 +1,22 @@
 import type {Translate} from '#core'
 import {paperApprovalFields} from '#services/approvals'
-import {paperFields, requiredScansField} from '#services/from-paper'
+import {commonPaperRecordFields, requiredScansField} from '#services/from-paper'
 import {field, type VersionedInput} from '#web'
 import {buildFieldError} from '#web/fields'
 
-export const publishedApprovalFields = {
+export const approvalAndPublicationFields = {
   ...paperApprovalFields,
   publishedOn: field.actDay({label: 'audit.publishedOn', help: 'auditPaper.help.publishedOn', optional: true}),
   publishedLetter: field.text(120, {label: 'audit.publishedLetter', optional: true, width: 'medium'}),
 }
 
 export const planApprovedOnPaperFields = {
-  ...publishedApprovalFields,
+  ...approvalAndPublicationFields,
   riskAssessedOn: field.actDay({help: true, optional: true, usualWithin: 500}),
 }
 
 export const notedOnPaperFields = {
-  ...paperFields,
+  ...commonPaperRecordFields,
   doneOn: field.date({label: 'auditPaper.field.notedOn', usualWithin: 330}),
   scans: requiredScansField,
 }
@@ -28,7 +28,7 @@ export const reportedOnPaperFields = {
 }
 
 export type PaperApprovalInput = VersionedInput<typeof paperApprovalFields>
-export type PublishedApprovalInput = VersionedInput<typeof publishedApprovalFields>
+export type PublishedApprovalInput = VersionedInput<typeof approvalAndPublicationFields>
 export type PlanApprovalInput = VersionedInput<typeof planApprovedOnPaperFields>
 
 export function checkPublication({doneOn, publishedOn, publishedLetter}: Partial<PublishedApprovalInput>) {

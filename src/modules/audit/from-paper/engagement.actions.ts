@@ -2,13 +2,18 @@
 // compliance rules check its actual dates and team.
 import {can, type Deps, type Tx} from '#core'
 import {conflict, invalid, invalidField} from '#lib'
-import {markFromPaper, noteLateEntry, type OnPaperHandler, requiredScansField} from '#services/from-paper'
+import {
+  logBackdatedActionForAuditors,
+  markFromPaper,
+  type OnPaperHandler,
+  requiredScansField,
+} from '#services/from-paper'
 import {field, type VersionedInput} from '#web'
 import {buildFieldError} from '#web/fields'
 import {lockOpenEngagement, recordEngagementStep} from '../fieldwork/engagement/engagement.actions.ts'
 import {engagements} from '../fieldwork/engagement/engagement.store.ts'
 import {isConsulting} from '../fieldwork/engagement/engagement.ts'
-import {readEngagementFile} from '../fieldwork/engagement/read-engagement.ts'
+import {readEngagementWithRelatedRecords} from '../fieldwork/engagement/read-engagement.ts'
 import {recordLetterToAuditee} from '../fieldwork/engagement/step.actions.ts'
 import {insertSignOff} from '../fieldwork/paper/sign-off.store.ts'
 import {auditProcedures} from '../fieldwork/programme/procedure.store.ts'
@@ -54,7 +59,7 @@ export async function recordFieldworkFromPaper(
   const {leadId, scope, notifiedOn, noticeLetter, programmeApprovedOn, startedOn, signer} = input
   const {unitId} = row
   const lines = (input.procedures ?? '').split('\n').filter((line) => line.trim() !== '')
-  const before = (await readEngagementFile(tx.db, row, tx.today)).procedures
+  const before = (await readEngagementWithRelatedRecords(tx.db, row, tx.today)).procedures
   const problems = steps.flatMap(([, name]) =>
     input[name] > tx.today ? buildFieldError(name, 'audit.problem.notYet') : [],
   )
@@ -69,7 +74,7 @@ export async function recordFieldworkFromPaper(
     const position = (before.at(-1)?.position ?? 0) + at + 1
     await auditProcedures.add(tx, {...texts, engagementId: id, position}, 'procedure-added', {unitId})
   }
-  const file = await readEngagementFile(tx.db, row, tx.today)
+  const file = await readEngagementWithRelatedRecords(tx.db, row, tx.today)
   const programme = {
     engagementId: id,
     unitId,
@@ -91,7 +96,7 @@ export async function recordFieldworkFromPaper(
   await engagements.change(tx, row, changes, 'fieldwork')
   const paper = {doneOn: startedOn, paperNumber: null, signer: null, scans: input.scans}
   await markFromPaper(tx, deps, 'fieldwork-begun', {subjectId: id, unitId}, paper)
-  await noteLateEntry(tx, deps, 'engagement-notified', {subjectId: id, unitId}, notifiedOn)
+  await logBackdatedActionForAuditors(tx, deps, 'engagement-notified', {subjectId: id, unitId}, notifiedOn)
   await recordProgrammeSigner(tx, deps, row, signer, programmeApprovedOn)
 }
 

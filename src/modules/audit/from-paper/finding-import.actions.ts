@@ -2,7 +2,7 @@
 // Mukda.
 import type {Caller, Deps, Reader, Tx} from '#core'
 import {buildVocabulary, type Column, type ParsedTable} from '#lib/tables'
-import {noteLateEntry} from '#services/from-paper'
+import {logBackdatedActionForAuditors} from '#services/from-paper'
 import {
   countRowNotes,
   type ImportHandler,
@@ -142,11 +142,11 @@ async function addFindings(tx: Tx, deps: Deps, {unitId, provinceId}: AuditUnit, 
     const state = row.respondedOn === null ? 'issued' : 'in-progress'
     const own = {unitId, provinceId, source: 'own', number: 0, state, closureVerified: 0} as const
     const id = await findings.add(tx, 'draft', {...row, ...own}, 'registered')
-    await noteLateEntry(tx, deps, 'finding-issued', {subjectId: id, unitId}, row.issuedOn)
+    await logBackdatedActionForAuditors(tx, deps, 'finding-issued', {subjectId: id, unitId}, row.issuedOn)
     if (followedOn === null) continue
     const step = {onDay: followedOn, words: text ?? ''}
     await saveFollowUp(tx, await findings.locked(tx, id, null), 'followed-up', step, {lastFollowedUpOn: followedOn})
-    await noteLateEntry(tx, deps, 'finding-followed-up', {subjectId: id, unitId}, followedOn)
+    await logBackdatedActionForAuditors(tx, deps, 'finding-followed-up', {subjectId: id, unitId}, followedOn)
   }
   return {added: fresh.length, known: countRowNotes(table.reading, 'known', 'differs')}
 }

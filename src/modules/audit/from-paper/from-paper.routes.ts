@@ -10,12 +10,12 @@ import {createEngagementLoader, engagementCrumbs} from '../fieldwork/engagement/
 import type {EngagementRow} from '../fieldwork/engagement/engagement.store.ts'
 import {engagementPath, isConsulting} from '../fieldwork/engagement/engagement.ts'
 import {canRecordScannedReport} from '../fieldwork/engagement/gates.ts'
-import {readEngagementFile} from '../fieldwork/engagement/read-engagement.ts'
+import {readEngagementWithRelatedRecords} from '../fieldwork/engagement/read-engagement.ts'
 import {validateFindingResponse} from '../follow-up/auditee/response.fields.ts'
 import {clearUnusedResponseDefaults, findingResponseDefaults} from '../follow-up/auditee/response.ts'
 import {findings} from '../follow-up/finding/finding.store.ts'
 import {findingPath, findingsPath} from '../follow-up/finding/finding.ts'
-import {boardCrumb, crumbsFromBoard} from '../follow-up/finding/finding-forms.ts'
+import {buildFindingFormCrumbs, findingsBoardCrumb} from '../follow-up/finding/finding-forms.ts'
 import {assertFindingInFollowUp} from '../follow-up/finding/follow-up/follow-up.actions.ts'
 import type {FindingTable} from '../follow-up/finding/tables.ts'
 import {requireOwnAuditUnit} from '../own-unit.ts'
@@ -64,7 +64,7 @@ export function fromPaperRoutes(router: Routes, deps: Deps): void {
     view: 'table-upload',
     ...buildImportFormOptions(deps, 'plan-items', ({id}: AnnualPlanWithEdition) => ({plan: id})),
   })
-  formGroup(router, deps, {...group, above: (_, t) => [boardCrumb(t)]})('findings', {
+  formGroup(router, deps, {...group, above: (_, t) => [findingsBoardCrumb(t)]})('findings', {
     path: `${findingsPath}/import`,
     load: ({state}: Ctx) => requireOwnAuditUnit(deps.db, state.caller.ability, 'draft', 'Finding'),
     fields,
@@ -100,7 +100,7 @@ function reportFromPaperRoutes(router: Routes, deps: Deps): void {
     path: `${engagementPath(':id')}/report/from-paper`,
     load: createEngagementLoader(deps, 'lead'),
     async requireOpen(row) {
-      const file = await readEngagementFile(deps.db, row, deps.clock.today())
+      const file = await readEngagementWithRelatedRecords(deps.db, row, deps.clock.today())
       if (!canRecordScannedReport(file)) throw conflict('auditPaper.problem.reported')
     },
     fields: reportedOnPaperFields,
@@ -132,7 +132,7 @@ function exampleRoutes(router: Routes, deps: Deps): void {
 
 function agencyLetterRoutes(router: Routes, deps: Deps): void {
   const load = loadById(deps, findings, 'follow-up')
-  const form = formGroup<FindingTable>(router, deps, {...group, load, above: crumbsFromBoard})
+  const form = formGroup<FindingTable>(router, deps, {...group, load, above: buildFindingFormCrumbs})
   const common = {requireOpen: assertFindingInFollowUp, version: (row: FindingTable) => row.version}
   form('answer', {
     ...common,

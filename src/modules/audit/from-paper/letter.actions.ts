@@ -4,7 +4,7 @@ import {can, type Deps, type ReasonOnlyInput, type Tx} from '#core'
 import {conflict, invalidField, notFound, Refusal} from '#lib'
 import {loadUnitHeadSigningPolicy} from '#services/approvals'
 import {filesOfRecord, removeFile} from '#services/files'
-import {markFromPaper, type OnPaperHandler, paperFields, requiredScansField} from '#services/from-paper'
+import {commonPaperRecordFields, markFromPaper, type OnPaperHandler, requiredScansField} from '#services/from-paper'
 import {bangkokDay, type Day} from '#thai'
 import {field, type VersionedInput} from '#web'
 import {responseFields} from '../follow-up/auditee/response.fields.ts'
@@ -30,7 +30,7 @@ import {
 } from '../follow-up/finding/follow-up/follow-up.ts'
 import type {FindingTable} from '../follow-up/finding/tables.ts'
 
-const letter = {...paperFields, scans: requiredScansField}
+const letter = {...commonPaperRecordFields, scans: requiredScansField}
 const {stance, reasons, action, owner, actionDueOn} = responseFields
 
 export const responseLetterFields = {...letter, stance, reasons, action, owner, actionDueOn}

@@ -26,7 +26,7 @@ import {findRiskAssessment} from '../planning/risk/risk-assessment.store.ts'
 import {addAuditable} from '../planning/universe/auditable.actions.ts'
 import {listYearAuditables} from '../planning/universe/auditable.store.ts'
 import {removeWhitespace} from '../planning/universe/auditable.ts'
-import {buildBilingualVocabulary} from '../planning/universe/universe-reading.ts'
+import {buildBilingualAllowedValues} from '../planning/universe/universe-reading.ts'
 import {loadAgencyImportColumn, maxAuditImportRows} from './opening-table.ts'
 
 /** The Thai month names without their endings, in fiscal year order. */
@@ -95,7 +95,7 @@ function namesOtherYear(text: string, fiscalYear: number): boolean {
 
 const ownColumns: Column[] = [
   {field: 'what', heading: 'เรื่องที่ตรวจสอบ', also: ['เรื่อง', 'กิจกรรม'], kind: 'text', needed: true, key: true},
-  {field: 'kind', heading: 'ประเภท', kind: buildBilingualVocabulary('audit.kind', auditKinds), needed: true},
+  {field: 'kind', heading: 'ประเภท', kind: buildBilingualAllowedValues('audit.kind', auditKinds), needed: true},
   {field: 'months', heading: 'เดือน', also: ['ระยะเวลา', 'ระยะเวลาที่ตรวจสอบ'], kind: 'any', needed: true},
   {field: 'personDays', heading: 'คนวัน', also: ['จำนวนคนวัน'], kind: 'number', unit: '(?:คน ?[-/]? ?)?วัน', needed: true},
   {field: 'objective', heading: 'วัตถุประสงค์', kind: 'lines', needed: true},

@@ -38,7 +38,7 @@ export const listCorrectablePlanParts: NonNullable<OnPaperHandler['parts']> = as
   ]
 }
 
-export const listCorrectableLongTermParts: NonNullable<OnPaperHandler['parts']> = async (db, {subjectId}, t) => {
+export const listLongTermPlanCorrectionLinks: NonNullable<OnPaperHandler['parts']> = async (db, {subjectId}, t) => {
   const plan = await longTermPlanById(db, subjectId)
   if (!plan || (await listLongTermEditions(db, plan))[0]?.id !== subjectId) return []
   const path = `${longTermPlanPath(subjectId)}/correction`

@@ -27,7 +27,7 @@ import {
   listAnnualPlanEditions,
   planById,
 } from '../planning/plan/annual-audit-plan.store.ts'
-import {planMatter, planPath} from '../planning/plan/annual-audit-plan.ts'
+import {annualPlanApprovalKindName, planPath} from '../planning/plan/annual-audit-plan.ts'
 import {listPlanEditionItems} from '../planning/plan/plan-item.store.ts'
 import {withCurrentAuditorCount} from '../planning/plan/plan-staff.store.ts'
 import {lockRiskAssessment, riskAssessments} from '../planning/risk/risk-assessment.store.ts'
@@ -105,7 +105,13 @@ export async function recordPlanApproval(tx: Tx, deps: Deps, id: string, input: 
   const {auditors} = await withCurrentAuditorCount(tx.db, plan, edition)
   const changes = {state: 'proposed', auditors, earlierOn: null, earlierBy: null, earlierLetter: null} as const
   annualAuditPlans.tell(tx, plan, 'proposed', await annualPlanEditions.update(tx, edition, changes))
-  await approveFromPaper(tx, deps, planMatter, {subjectId: id, unitId: plan.unitId, partId: edition.id}, input)
+  await approveFromPaper(
+    tx,
+    deps,
+    annualPlanApprovalKindName,
+    {subjectId: id, unitId: plan.unitId, partId: edition.id},
+    input,
+  )
   const {publishedOn, publishedLetter} = input
   if (publishedOn !== null && publishedLetter !== null) await publishPlan(tx, id, {publishedOn, publishedLetter})
 }
@@ -141,7 +147,7 @@ async function listApprovalEffects(db: Reader, {subjectId, recordedOn}: PaperRec
 export const annualPlanApprovalOnPaperHandler: OnPaperHandler = {
   label: 'auditPaper.act.approved',
   subject: 'AnnualAuditPlan',
-  power: createApprovalSigningPolicyLoader(planMatter),
+  power: createApprovalSigningPolicyLoader(annualPlanApprovalKindName),
   async titleOf({db}, {subjectId, partId}, t) {
     const number = (await listAnnualPlanEditions(db, [subjectId])).find(({id}) => id === partId)?.number
     const name = (await annualAuditPlans.names(db, [subjectId], 'th')).get(subjectId)
@@ -178,7 +184,7 @@ export const annualPlanTextCorrection: TextCorrection = {
   async entryOf(db, id) {
     const [latest] = await listAnnualPlanEditions(db, [id])
     const entries = await listPaperEntries(db, {subject: 'AnnualAuditPlan', id})
-    return entries.find(({act, partId}) => act === `${planMatter}-approved` && partId === latest?.id)
+    return entries.find(({act, partId}) => act === `${annualPlanApprovalKindName}-approved` && partId === latest?.id)
   },
   async settle({db}, id) {
     const [latest] = await listAnnualPlanEditions(db, [id])

@@ -3,14 +3,14 @@
 import {can, type Deps, type Tx} from '#core'
 import {conflict, invalid, invalidField} from '#lib'
 import {createApprovalSigningPolicyLoader} from '#services/approvals'
-import {markFromPaper, noteLateEntry, type OnPaperHandler} from '#services/from-paper'
+import {logBackdatedActionForAuditors, markFromPaper, type OnPaperHandler} from '#services/from-paper'
 import type {VersionedInput} from '#web'
 import {buildFieldError} from '#web/fields'
 import {buildOnPaperReportSnapshot} from '../fieldwork/engagement/at-report.ts'
 import {lockOpenEngagement, recordEngagementStep} from '../fieldwork/engagement/engagement.actions.ts'
 import {engagementById, engagements} from '../fieldwork/engagement/engagement.store.ts'
 import {canRecordScannedReport} from '../fieldwork/engagement/gates.ts'
-import {readEngagementFile} from '../fieldwork/engagement/read-engagement.ts'
+import {readEngagementWithRelatedRecords} from '../fieldwork/engagement/read-engagement.ts'
 import {listReportDistributions} from '../fieldwork/report/report.store.ts'
 import {engagementReportApprovalKey} from '../fieldwork/report/report.ts'
 import type {reportedOnPaperFields} from './approval.fields.ts'
@@ -32,7 +32,7 @@ export async function recordAuditReportFromPaper(
   input: VersionedInput<typeof reportedOnPaperFields>,
 ) {
   const row = await lockOpenEngagement(tx, id, 'lead', input.version)
-  const file = await readEngagementFile(tx.db, row, tx.today)
+  const file = await readEngagementWithRelatedRecords(tx.db, row, tx.today)
   if (!canRecordScannedReport(file)) throw conflict('auditPaper.problem.reported')
   const problems = steps.flatMap(([, name, previous]) => {
     const day = {...row, ...input}[previous]
@@ -48,7 +48,8 @@ export async function recordAuditReportFromPaper(
   await engagements.change(tx, row, changes, 'report-noted', {after: {...days, day: doneOn}})
   const on = {subjectId: id, unitId: row.unitId}
   await markFromPaper(tx, deps, 'audit-report-noted', on, input)
-  for (const [state, name] of steps.slice(0, 2)) await noteLateEntry(tx, deps, `engagement-${state}`, on, input[name])
+  for (const [state, name] of steps.slice(0, 2))
+    await logBackdatedActionForAuditors(tx, deps, `engagement-${state}`, on, input[name])
 }
 
 const unreported = {fieldworkEndedOn: null, reportSubmittedOn: null, reportDecidedOn: null, atReport: null}

@@ -2,10 +2,10 @@
 // programme on paper, and the person who ordered an audit in the annual plan.
 import {type Deps, hasRole, type Tx} from '#core'
 import {buildSigningPolicyForOffices} from '#services/approvals'
-import {noteSignature, type OnPaperHandler, withdrawSignatures} from '#services/from-paper'
+import {type OnPaperHandler, recordSignatureWithoutPageNotice, withdrawSignatures} from '#services/from-paper'
 import {type Day, fullName} from '#thai'
 import {loadAuditorBatchAsOf} from '../planning/auditor/auditor.store.ts'
-import {planMatter} from '../planning/plan/annual-audit-plan.ts'
+import {annualPlanApprovalKindName} from '../planning/plan/annual-audit-plan.ts'
 import type {PlanItemTable} from '../tables.ts'
 
 type Owner = {id: string; unitId: string}
@@ -20,7 +20,11 @@ export const programmeApprovalOnPaperHandler: OnPaperHandler = {
   async power(typing, {unitId}) {
     const {db, actor} = typing
     const isChief = hasRole(actor, 'chief-auditor')
-    const governor = buildSigningPolicyForOffices(typing, {offices: ['governor'], unitId, matter: planMatter})
+    const governor = buildSigningPolicyForOffices(typing, {
+      offices: ['governor'],
+      unitId,
+      matter: annualPlanApprovalKindName,
+    })
     return {
       allowsTypist: isChief,
       async holders(day) {
@@ -40,14 +44,22 @@ export const programmeApprovalOnPaperHandler: OnPaperHandler = {
 export async function recordProgrammeSigner(tx: Tx, deps: Deps, {id, unitId}: Owner, signer: string, doneOn: Day) {
   const on = {subjectId: id, unitId}
   await withdrawSignatures(tx, on)
-  await noteSignature(tx, deps, 'engagement-programme-approved', on, {signer, doneOn, paperNumber: null})
+  await recordSignatureWithoutPageNotice(tx, deps, 'engagement-programme-approved', on, {
+    signer,
+    doneOn,
+    paperNumber: null,
+  })
 }
 
 export const auditOrderOnPaperHandler: OnPaperHandler = {
   label: 'auditPaper.act.ordered',
   subject: 'AnnualAuditPlan',
   power: async (typing, {unitId}) =>
-    buildSigningPolicyForOffices(typing, {offices: ['governor', 'deputy-governor'], unitId, matter: planMatter}),
+    buildSigningPolicyForOffices(typing, {
+      offices: ['governor', 'deputy-governor'],
+      unitId,
+      matter: annualPlanApprovalKindName,
+    }),
 }
 
 type Order = Pick<PlanItemTable, 'orderedBy' | 'orderedOn' | 'orderLetter'>
@@ -61,5 +73,7 @@ export async function recordAuditOrderSigner(tx: Tx, deps: Deps, {id, unitId}: O
   const {orderedBy: signer, orderedOn, orderLetter} = order
   if (signer === null || (signer === before?.orderedBy && orderedOn === before.orderedOn)) return
   const paper = {signer, doneOn: orderedOn ?? tx.today, paperNumber: orderLetter?.slice(0, 100) ?? null}
-  await noteSignature(tx, deps, 'audit-ordered', {subjectId: id, unitId}, paper, {field: 'orderedBy'})
+  await recordSignatureWithoutPageNotice(tx, deps, 'audit-ordered', {subjectId: id, unitId}, paper, {
+    field: 'orderedBy',
+  })
 }

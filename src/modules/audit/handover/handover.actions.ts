@@ -18,14 +18,14 @@ import type {PlanItemValues} from '../planning/plan/annual-audit-plan.fields.ts'
 import {annualPlanItems} from '../planning/plan/plan-item.store.ts'
 import {listBarredAuditorWarnings, parsePlanItemLists, validatePlanStaffing} from '../planning/plan/plan-staff.store.ts'
 import {scheduleAuditor, truncateSlot} from '../planning/schedule/slot.actions.ts'
-import {engagementSlots, listTeamMembersFrom} from '../planning/schedule/slot.store.ts'
+import {engagementSlots, listTeamMembersFromDate} from '../planning/schedule/slot.store.ts'
 import {
   listAssignedProcedures,
   listAssignedTortCases,
   listAuditorDraftItems,
+  listAuditorItemsWithoutTeam,
   listAuditorPlanItemsWithEngagement,
-  listAuditorSlotsFrom,
-  listAuditorUnstaffedItems,
+  listRemainingAuditorSlots,
 } from './handover.store.ts'
 
 /**
@@ -45,7 +45,7 @@ export async function handOverTeamMembership(
 ): Promise<void> {
   const engagement = await lockOpenEngagement(tx, id, 'lead', null)
   const places = async () =>
-    (await listTeamMembersFrom(tx.db, id, day)).filter(({officialId}) => officialId === from.officialId)
+    (await listTeamMembersFromDate(tx.db, id, day)).filter(({officialId}) => officialId === from.officialId)
   const before = await places()
   if (before.length === 0) throw conflict('refusal.changed')
   const lead = before.find(({role, toDay}) => role === 'lead' && toDay === null)
@@ -91,7 +91,7 @@ export async function restoreTeamMembership(
   const wasLead = ended?.role === 'lead' || planned[0] === from.officialId
   if (!to || !place || (place.role === 'lead' && !wasLead)) return
   const work = [
-    ...(await listAuditorSlotsFrom(tx.db, to.officialId, day)),
+    ...(await listRemainingAuditorSlots(tx.db, to.officialId, day)),
     ...(await listAssignedProcedures(tx.db, to.officialId)),
   ]
   const isStandIn = taken[0]?.fromDay === passing.day && !planned.includes(to.officialId)
@@ -111,7 +111,7 @@ export async function restoreTeamMembership(
  * successor's own schedule.
  */
 export async function handOverScheduleSlot(tx: Tx, {id, from, to, day, reason}: ResponsibilityTransfer): Promise<void> {
-  requireStillAssigned(await listAuditorSlotsFrom(tx.db, from.officialId, day), id)
+  requireStillAssigned(await listRemainingAuditorSlots(tx.db, from.officialId, day), id)
   const slot = await engagementSlots.locked(tx, id, null)
   const rest = await truncateSlot(tx, slot, day)
   if (!to) return
@@ -164,7 +164,7 @@ export async function handOverDraftPlanItem(tx: Tx, {id, from, to, day}: Respons
  * planned team, in which the successor replaces the departing auditor.
  */
 export async function handOverApprovedPlanItem(tx: Tx, {id, from, to, day}: ResponsibilityTransfer): Promise<void> {
-  const item = requireStillAssigned(await listAuditorUnstaffedItems(tx.db, from.officialId, day), id)
+  const item = requireStillAssigned(await listAuditorItemsWithoutTeam(tx.db, from.officialId, day), id)
   const engagementId = item.engagementId ?? (await openPlannedEngagement(tx, item.lineageId))
   let role: 'lead' | 'member' = 'lead'
   for (const officialId of withSuccessor(parsePlanItemLists(item).auditors, {from, to}))

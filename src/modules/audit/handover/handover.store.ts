@@ -36,7 +36,7 @@ export const listAuditorMembershipsFrom = (db: Reader, officialId: string, day: 
     )
     .execute()
 
-export const listAuditorSlotsFrom = (db: Reader, officialId: string, day: Day) =>
+export const listRemainingAuditorSlots = (db: Reader, officialId: string, day: Day) =>
   selectActiveEngagements(db)
     .innerJoin('engagementSlot as slot', 'slot.engagementId', 'engagement.id')
     .select(['slot.id', 'slot.fromDay', 'slot.toDay'])
@@ -54,7 +54,7 @@ export const listAssignedProcedures = (db: Reader, officialId: string) =>
     .orderBy('position')
     .execute()
 
-export const listPeerReviewsFrom = (db: Reader, accountId: string, day: Day) =>
+export const listUnexpiredPeerReviewAssignments = (db: Reader, accountId: string, day: Day) =>
   selectActiveEngagements(db)
     .innerJoin('engagementPeer as peer', 'peer.engagementId', 'engagement.id')
     .select('peer.id')
@@ -103,7 +103,7 @@ export const listAuditorPlanItemsWithEngagement = (db: Reader, officialId: strin
     .execute()
 
 /** Lists the items of the approved plan that name the auditor, have no team yet and were not cancelled. */
-export const listAuditorUnstaffedItems = (db: Reader, officialId: string, day: Day) =>
+export const listAuditorItemsWithoutTeam = (db: Reader, officialId: string, day: Day) =>
   selectAuditorPlanItems(db, officialId, day)
     .leftJoin('engagement', (join) =>
       join.on((is) => is(is.fn.coalesce('engagement.planItemId', 'engagement.id'), '=', is.ref('item.lineageId'))),

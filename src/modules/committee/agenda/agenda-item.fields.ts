@@ -1,7 +1,7 @@
 // The fields of an agenda item's forms.
 
 import {correctionReason, field, type Input, type VersionedInput} from '#web'
-import {choice, optionalText, requiredTickedIds} from '#web/fields'
+import {choice, optionalText, requiredCheckboxIdsSchema} from '#web/fields'
 import {agendaItemKinds, agendaParts, agendaSecrecyLevels} from './agenda-item.ts'
 
 export const agendaPartField = field.custom(
@@ -35,13 +35,13 @@ export const privateNoteFields = {text: field.textarea(20_000, {label: 'agenda.n
 export type PrivateNoteInput = VersionedInput<typeof privateNoteFields>
 
 export const paperCopyHandoutFields = {
-  memberIds: field.custom({kind: 'checkboxes', label: 'agenda.copy.members'}, requiredTickedIds()),
+  memberIds: field.custom({kind: 'checkboxes', label: 'agenda.copy.members'}, requiredCheckboxIdsSchema()),
   givenOn: field.actDay({label: 'agenda.copy.givenOn'}),
 }
 export type PaperCopyHandoutInput = Input<typeof paperCopyHandoutFields>
 
 export const paperCopyReturnFields = {
-  copyIds: field.custom({kind: 'checkboxes', label: 'agenda.copy.many'}, requiredTickedIds()),
+  copyIds: field.custom({kind: 'checkboxes', label: 'agenda.copy.many'}, requiredCheckboxIdsSchema()),
   returnedOn: field.actDay({label: 'agenda.copy.returnedOn'}),
 }
 export type PaperCopyReturnInput = Input<typeof paperCopyReturnFields>

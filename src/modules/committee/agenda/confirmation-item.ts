@@ -43,7 +43,7 @@ export async function addMinutesConfirmations(tx: Tx, meeting: MeetingTable): Pr
 }
 
 /** After a meeting ends, adds its minutes and all other unconfirmed minutes to the agendas of upcoming meetings. */
-export async function addConfirmationsToUpcomingMeetings(tx: Tx, ended: MeetingTable): Promise<void> {
+export async function addUnconfirmedMinutesToAgendas(tx: Tx, ended: MeetingTable): Promise<void> {
   for (const meeting of await listLaterUnstartedMeetings(tx.db, ended)) await addMinutesConfirmations(tx, meeting)
 }
 

@@ -17,7 +17,7 @@ export const itemCopies = withEvents('itemCopy', {
 export const listItemCopies = (db: Reader, itemId: string): Promise<ItemCopyTable[]> =>
   db.selectFrom('itemCopy').selectAll().where('itemId', '=', itemId).orderBy('number').execute()
 
-export const listMeetingCopies = (db: Reader, meetingId: string): Promise<ItemCopyTable[]> =>
+export const listMeetingPaperCopies = (db: Reader, meetingId: string): Promise<ItemCopyTable[]> =>
   db.selectFrom('itemCopy').selectAll().where('meetingId', '=', meetingId).execute()
 
 export const insertItemCopies = (db: Writer, rows: ItemCopyTable[]) => db.insertInto('itemCopy').values(rows).execute()

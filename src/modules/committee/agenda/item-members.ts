@@ -3,7 +3,7 @@ import {type Caller, can, type Deps, type Reader, type Tx} from '#core'
 import {orNotFound} from '#lib'
 import {findConflictedPeople} from '#services/interests'
 import type {PageReaderWithActor} from '#web'
-import {type ActingMembers, findActingMembers} from '../committee/acting-member.ts'
+import {findActingMembers, type MembersUserMayRepresent} from '../committee/acting-member.ts'
 import {meetings} from '../meeting/meeting.store.ts'
 import type {LiveMeeting} from '../meeting/meeting-file.ts'
 import {listSeatsOnDate, type Seat} from '../meeting/seat.store.ts'
@@ -36,7 +36,7 @@ export const findMembersUserMayActFor = async (
   db: Reader,
   {actor, ability}: Pick<Caller, 'actor' | 'ability'>,
   of: ItemOnAgenda,
-): Promise<ActingMembers | null> =>
+): Promise<MembersUserMayRepresent | null> =>
   findActingMembers(await listUnrecusedMembers(db, of), actor, can(ability, 'edit', agendaItemSubject, of.item))
 
 /**

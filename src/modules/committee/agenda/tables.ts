@@ -4,7 +4,7 @@ declare module '#core' {
   interface Database {
     agendaChange: AgendaChangeTable
     agendaChangeSeen: {changeId: string; accountId: string}
-    answerCopy: CopiedAnswerFileTable
+    answerCopy: EnclosureCopiedFromReplyTable
     itemNote: ItemNoteTable
     itemCopy: ItemCopyTable
     keeperRecusal: SecretaryRecusalTable
@@ -16,7 +16,7 @@ declare module '#core' {
  * task or letter. The row remains if the secretary withdraws the enclosure, so that the file is not copied again.
  * `prefix` names the person or unit that answered, and is put in front of the copy's file name.
  */
-export type CopiedAnswerFileTable = {fileId: string; itemId: string; originalId: string; prefix: string}
+export type EnclosureCopiedFromReplyTable = {fileId: string; itemId: string; originalId: string; prefix: string}
 
 /** A private note, encrypted so that not even the administrator of the database can read it. */
 export type ItemNoteTable = {id: string; itemId: string; accountId: string; textSealed: string; version: number}

@@ -1,4 +1,4 @@
-import {type DefineAbilities, hasRole, type LoadActorLinks} from '#core'
+import {type ActorAccessListLoader, type DefineAbilities, hasRole} from '#core'
 import {listItemsHiddenFromTaskOwner} from '../ties.store.ts'
 import {listOfficialTaskIds} from './assignment.store.ts'
 import {assignmentHeadRoles, assignmentUnitRoles, oversightLetterSubject, resolutionTaskSubject} from './assignment.ts'
@@ -12,7 +12,7 @@ declare module '#core' {
     ResolutionTask: 'answer' | 'answerSecret'
     OversightLetter: 'answer'
   }
-  interface ActorLinkLists {
+  interface ActorLinkedRecordIds {
     'committee.own-tasks': string[]
     'committee.closed-items': string[]
   }
@@ -26,7 +26,7 @@ const closedItemsKey = 'committee.closed-items'
  * from which the user is excluded. The Today page can then skip its task query for the many officials who have no
  * tasks.
  */
-export const loadAssignmentAccessLists: LoadActorLinks = async (db, actor, day) => {
+export const loadAssignmentAccessLists: ActorAccessListLoader = async (db, actor, day) => {
   const own = actor.officialId === null ? [] : await listOfficialTaskIds(db, {officialId: actor.officialId, day})
   if (own.length === 0 && !hasRole(actor, ...assignmentUnitRoles)) return {}
   return {[ownTasksKey]: own.map(({id}) => id), [closedItemsKey]: await listItemsHiddenFromTaskOwner(db, actor)}

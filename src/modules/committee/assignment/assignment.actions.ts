@@ -74,12 +74,12 @@ export async function answerAssignedLetter(tx: Tx, id: string, input: LetterAnsw
 type NewTask = Pick<ResolutionTaskTable, 'resolutionId' | 'committeeId' | 'unitId' | 'itemId' | 'what' | 'dueOn'>
 
 /** Lists the rows of a task, one for each owner. */
-export const listTaskOwnerRows = async (db: Reader, task: NewTask): Promise<ResolutionTaskTable[]> =>
+export const listTaskRowsPerOwner = async (db: Reader, task: NewTask): Promise<ResolutionTaskTable[]> =>
   (await listResolutionTasks(db, task.resolutionId)).filter((row) => resolutionTaskKey(row) === resolutionTaskKey(task))
 
 /** Assigns a task to these owners, without creating a second row for an owner who already has it. */
 export async function assignTaskToOwners(tx: Tx, task: NewTask, owners: readonly TaskOwner[]): Promise<void> {
-  const rows = await listTaskOwnerRows(tx.db, task)
+  const rows = await listTaskRowsPerOwner(tx.db, task)
   const {resolutionId, committeeId, unitId, itemId, what, dueOn} = task
   for (const owner of owners) {
     const row = rows.find((each) => isSameOwner(each, owner))

@@ -1,9 +1,9 @@
 import type {Problem} from '#lib'
 import {buildAcceptAttribute} from '#lib/file-kinds'
-import {wrongScansField} from '#services/from-paper'
+import {mistakenlyAttachedScansField} from '#services/from-paper'
 import type {Day} from '#thai'
 import {field, type Input, type VersionedInput} from '#web'
-import {buildFieldError, optionalTickedValues} from '#web/fields'
+import {buildFieldError, optionalCheckboxValuesSchema} from '#web/fields'
 import {resolutionTaskFields} from '../resolution/resolution.fields.ts'
 
 /** The fields for attaching files to an answer and removing files attached by mistake. */
@@ -11,7 +11,7 @@ export const answerFileFields = {
   files: field.files({label: 'assignment.field.files', accept: buildAcceptAttribute()}),
   wrongScans: field.custom(
     {kind: 'checkboxes', label: 'assignment.field.wrongFiles', optional: true},
-    wrongScansField.schema,
+    mistakenlyAttachedScansField.schema,
   ),
 }
 export type AnswerFilesInput = Input<typeof answerFileFields>
@@ -43,7 +43,7 @@ export const multiOwnerTaskFields = {
   who: field.text(240, {label: 'resolution.task.who', help: 'assignment.help.who', optional: true}),
   agencies: field.custom(
     {kind: 'checkboxes', label: 'assignment.field.agencies', optional: true},
-    optionalTickedValues(),
+    optionalCheckboxValuesSchema(),
   ),
   dueOn: resolutionTaskFields.dueOn,
 }

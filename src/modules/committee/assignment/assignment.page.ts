@@ -4,7 +4,7 @@ import type {Translate} from '#core'
 import type {FileView} from '#services/files'
 import {lineMessagePath} from '#services/notifications'
 import {type Day, formatDay} from '#thai'
-import {type Crumb, fact, type PageReader, pageHead, withQuery} from '#web'
+import {type Crumb, fact, type PageViewerContext, pageHead, withQuery} from '#web'
 import {agendaItemPath} from '../agenda/agenda-item.ts'
 import {addresseeName, formatHandwrittenChangesNote} from '../oversight/letter.page.ts'
 import {type LetterDocument, letterPrintPath} from '../oversight/letter.ts'
@@ -21,7 +21,7 @@ import {
   isTaskClosed,
 } from './assignment.ts'
 
-function stateBadge(isDone: boolean, isBegun: boolean, dueOn: Day | null, {today, t}: PageReader) {
+function stateBadge(isDone: boolean, isBegun: boolean, dueOn: Day | null, {today, t}: PageViewerContext) {
   if (isDone) return {tone: 'good', label: t('assignment.state.done')} as const
   if (dueOn !== null && dueOn < today) return {tone: 'attention', label: t('resolutions.tasks.late')} as const
   return {tone: 'info', label: t(isBegun ? 'assignment.state.underway' : 'assignment.state.waiting')} as const
@@ -29,10 +29,10 @@ function stateBadge(isDone: boolean, isBegun: boolean, dueOn: Day | null, {today
 
 export const assignedTaskBadge = (
   {doneOn, outcome, dueOn}: Pick<AssignedTask, 'doneOn' | 'outcome' | 'dueOn'>,
-  reader: PageReader,
+  reader: PageViewerContext,
 ) => stateBadge(doneOn !== null, outcome !== null, dueOn, reader)
 
-export const assignedLetterBadge = ({answeredOn, dueOn}: AssignedLetter, reader: PageReader) =>
+export const assignedLetterBadge = ({answeredOn, dueOn}: AssignedLetter, reader: PageViewerContext) =>
   stateBadge(answeredOn !== null, false, dueOn, reader)
 
 export const assignmentCrumbs = (t: Translate): Crumb[] => [{label: t('assignment.many'), href: assignmentsPath}]
@@ -44,7 +44,7 @@ export const assignmentCrumbs = (t: Translate): Crumb[] => [{label: t('assignmen
  */
 type AssignmentAccess = {isOwner: boolean; readsRecord: boolean; reached: string[] | null; files: FileView[]}
 
-const dueFact = (dueOn: Day | null, {lang, t}: PageReader) =>
+const dueFact = (dueOn: Day | null, {lang, t}: PageViewerContext) =>
   fact(t('resolution.task.dueOn'), dueOn ? formatDay(dueOn, lang, 'short') : t('assignment.noDueDay'))
 
 type Link = {text: string; href: string}
@@ -75,7 +75,7 @@ export type AssignedTaskPageData = AssignmentAccess & {
 /** Builds the page of an assigned task, `/assignments/tasks/:id`. */
 export function assignedTaskPage(
   {task, resolution, isOwner, readsRecord, reached, files}: AssignedTaskPageData,
-  reader: PageReader,
+  reader: PageViewerContext,
 ) {
   const {t} = reader
   const {id, who, number, year, doneOn, outcome, answeredOn, answeredByName} = task
@@ -136,7 +136,7 @@ export type AssignedLetterPageData = AssignmentAccess & {letter: AssignedLetter 
 /** Builds the page of an oversight letter and its answer, `/assignments/letters/:id`. */
 export function assignedLetterPage(
   {letter, isOwner, readsRecord, reached, files}: AssignedLetterPageData,
-  reader: PageReader,
+  reader: PageViewerContext,
 ) {
   const {t} = reader
   const {id, projectName, answeredOn, answeredByName, answerLetter} = letter

@@ -6,13 +6,13 @@ import {findAccountActor} from '#services/accounts'
 import {listRecipientsByRole} from '#services/dispatch'
 import {listFileViews} from '#services/files'
 import {buildScanOptions} from '#services/from-paper'
-import {listRoutes, plainList} from '#services/lists'
-import {type Ctx, formGroup, getPageReader, type PageReader, type Routes, show} from '#web'
+import {defineSimpleListPage, listRoutes} from '#services/lists'
+import {type Ctx, formGroup, getPageReader, type PageViewerContext, type Routes, show} from '#web'
 import {listAgendaItemParties} from '../agenda/agenda-item.store.ts'
 import {agendaItemById} from '../agenda/papers.store.ts'
 import {hasConfidentialSource} from '../follow-up/follow-up.ts'
 import {redactLetterAnswer} from '../oversight/letter.page.ts'
-import {withLetterDocument} from '../oversight/letter-document.ts'
+import {addArchivedLetterDetails} from '../oversight/letter-document.ts'
 import {canReadLetterAnswers} from '../oversight/oversight.store.ts'
 import {projectSubject} from '../oversight/oversight.ts'
 import {findVisibleResolutionTask} from '../register/register.store.ts'
@@ -125,7 +125,7 @@ async function readLetter(deps: Deps, ability: Ability, id: string, t: Translate
   const people =
     canEdit && ownerUnitId ? await listRecipientsByRole(deps, [...assignmentUnitRoles, 'governor'], ownerUnitId) : []
   return {
-    letter: await withLetterDocument(deps.db, isAnswerWithheld ? redactLetterAnswer(letter, t) : letter),
+    letter: await addArchivedLetterDetails(deps.db, isAnswerWithheld ? redactLetterAnswer(letter, t) : letter),
     isOwner: own !== undefined,
     readsRecord: inProject !== undefined,
     reached: canEdit
@@ -139,7 +139,7 @@ const view = 'committee/assignment/show'
 const maxListed = 200
 
 export function assignmentRoutes(router: Routes, deps: Deps): void {
-  const list = plainList(deps, {
+  const list = defineSimpleListPage(deps, {
     path: assignmentsPath,
     messages: 'assignment',
     lead: 'assignment.lead',
@@ -211,7 +211,7 @@ function answerRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-type Find<Row> = (db: Deps['db'], ability: PageReader['ability'], id: string) => Promise<Row | undefined>
+type Find<Row> = (db: Deps['db'], ability: PageViewerContext['ability'], id: string) => Promise<Row | undefined>
 
 async function requireOwnAssignment<Row>(ctx: Ctx, {db}: Deps, find: Find<Row>): Promise<Row> {
   return orNotFound(await find(db, ctx.state.caller.ability, String(ctx.params.id)))
@@ -221,7 +221,7 @@ async function requireOwnAssignment<Row>(ctx: Ctx, {db}: Deps, find: Find<Row>):
  * Lists the user's tasks and letters, open ones first. Completed assignments are included, so that their answers can be
  * corrected.
  */
-async function ownAssignments({db}: Deps, reader: PageReader) {
+async function ownAssignments({db}: Deps, reader: PageViewerContext) {
   const {ability, t} = reader
   const tasks = (await listOwnAssignedTasks(db, ability, maxListed)).map((task) => ({
     href: assignedTaskPath(task.id),

@@ -1,7 +1,7 @@
 import {sql} from 'kysely'
 import {type Ability, cachedQuery, canSome, type Reader, type RecordKind, type SqlCondition, visible} from '#core'
 import {outOfServiceCondition} from '#modules/personnel'
-import {draftLetterNumber} from '../oversight/letter.ts'
+import {unsignedLetterNumberPlaceholder} from '../oversight/letter.ts'
 import {tasksReadableCondition} from '../resolution/resolution.store.ts'
 import {assignedLetterPath, assignedTaskPath, oversightLetterSubject, resolutionTaskSubject} from './assignment.ts'
 
@@ -92,7 +92,7 @@ const allLetters = (db: Reader) =>
     .selectFrom('oversightLetter')
     .innerJoin('oversightProject', 'oversightProject.id', 'oversightLetter.projectId')
     .innerJoin('committee', 'committee.id', 'oversightProject.committeeId')
-    .where('oversightLetter.letter', '<>', draftLetterNumber)
+    .where('oversightLetter.letter', '<>', unsignedLetterNumberPlaceholder)
 
 const lettersWhere = (db: Reader, rows: SqlCondition) =>
   allLetters(db)

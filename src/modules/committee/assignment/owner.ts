@@ -2,7 +2,7 @@
 import type {Reader} from '#core'
 import type {Problem} from '#lib'
 import {
-  buildUnitVocabularies,
+  buildUnitColumnAllowedValues,
   findOfficialsByName,
   loadUnitDirectoryOnDate,
   provinceOfUnit,
@@ -36,7 +36,7 @@ type FindOwner = (who: string) => Promise<ResolvedOwner>
 export async function createTaskOwnerResolver(db: Reader, unitId: string): Promise<FindOwner> {
   const provinceId = await provinceOfUnit(db, unitId)
   const units = [...(await loadUnitDirectoryOnDate(db)).values()].filter((unit) => unit.provinceId === provinceId)
-  const {unit} = buildUnitVocabularies(toImportUnits(units, (id) => id !== provinceId))
+  const {unit} = buildUnitColumnAllowedValues(toImportUnits(units, (id) => id !== provinceId))
   return async (who) => {
     const nobody = {who, ownerUnitId: null, ownerOfficialId: null}
     const ownerUnitId = unit.read(who, null)

@@ -9,14 +9,14 @@ import {choice} from '#web/fields'
 type Member = {id: string; name: string; accountId: string | null; counts: boolean}
 
 /** The members on whose behalf the user may submit a form. If `isSecretary`, the user chooses one of them. */
-export type ActingMembers = {members: readonly Member[]; isSecretary: boolean}
+export type MembersUserMayRepresent = {members: readonly Member[]; isSecretary: boolean}
 
 /** Returns the members on whose behalf the user may act, or null if the user is neither the secretary nor a member. */
 export function findActingMembers(
   seats: readonly Member[],
   {accountId}: Actor,
   isSecretary: boolean,
-): ActingMembers | null {
+): MembersUserMayRepresent | null {
   const members = seats.filter((seat) => seat.counts && (isSecretary || (accountId && seat.accountId === accountId)))
   return isSecretary || members.length > 0 ? {members, isSecretary} : null
 }
@@ -25,7 +25,7 @@ export function findActingMembers(
  * Asserts that the user may act for a member.
  * @throws Refusal forbidden
  */
-export function requireActingMembers(acting: ActingMembers | null): ActingMembers {
+export function requireActingMembers(acting: MembersUserMayRepresent | null): MembersUserMayRepresent {
   if (!acting) throw forbidden()
   return acting
 }
@@ -35,7 +35,7 @@ export function requireActingMembers(acting: ActingMembers | null): ActingMember
  * act for another.
  * @throws Refusal forbidden; invalid at `memberId`
  */
-export function resolveActingMember(acting: ActingMembers | null, memberId: string | null): Member {
+export function resolveRepresentedMember(acting: MembersUserMayRepresent | null, memberId: string | null): Member {
   const {members, isSecretary} = requireActingMembers(acting)
   const member = isSecretary ? members.find(({id}) => id === memberId) : members[0]
   if (!member) throw invalidField('memberId', 'form.choiceRequired')
@@ -46,7 +46,7 @@ export const onBehalfOfMemberField = field.asRemovableField(field.reference({lab
 export const paperSubmissionDateField = field.asRemovableField(field.actDay({label: 'memberActs.paperDay'}))
 
 /** Builds the field in which the secretary chooses a member, for a form's `adapt`. Returns null for other users. */
-export const buildOnBehalfOfMemberField = ({members, isSecretary}: ActingMembers) =>
+export const buildOnBehalfOfMemberField = ({members, isSecretary}: MembersUserMayRepresent) =>
   isSecretary
     ? field.custom(
         {...onBehalfOfMemberField.widget, options: members.map(({id, name}) => ({value: id, label: name}))},

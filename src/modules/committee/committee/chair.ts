@@ -1,6 +1,6 @@
 import type {Reader} from '#core'
 import {buildSigningPolicyForOffices} from '#services/approvals'
-import type {RecordingContext, SigningPolicy} from '#services/from-paper'
+import type {SignerCheckContext, SigningPolicy} from '#services/from-paper'
 import type {Day} from '#thai'
 import {listCommitteeMembersOn} from './member.store.ts'
 
@@ -9,7 +9,7 @@ import {listCommitteeMembersOn} from './member.store.ts'
  * number if the chair is absent, and a governor often sends a deputy.
  */
 export const buildChairSigningPolicy = (
-  typing: RecordingContext,
+  typing: SignerCheckContext,
   committeeIds: string[],
   unitId: string | null,
 ): SigningPolicy => ({
@@ -45,4 +45,4 @@ export async function findSeatHolderName(db: Reader, committeeId: string, capaci
  * The capacities that identify a committee's secretary, in order of preference. If there is a member-secretary
  * (กรรมการและเลขานุการ), other secretaries only assist.
  */
-export const secretaryCapacities = ['member-secretary', 'secretary']
+export const secretaryRolesByPreference = ['member-secretary', 'secretary']

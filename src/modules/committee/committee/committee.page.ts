@@ -2,7 +2,7 @@ import {can, canSome} from '#core'
 import {readJson} from '#lib'
 import {type RecordTimeline, toHistoryViewModel} from '#services/history'
 import {addDays, type Day, formatDay} from '#thai'
-import {callout, fact, formModel, type PageReader, type Panel, pageHead, withQuery} from '#web'
+import {callout, fact, formModel, type PageViewerContext, type Panel, pageHead, withQuery} from '#web'
 import type {CommitteeMemberTable} from '../tables.ts'
 import type {CommitteeFilter} from './committee.store.ts'
 import {committeePath, committeesPath, seatReplacementPath} from './committee.ts'
@@ -30,7 +30,7 @@ type PageExtras = {
 export function committeePage(
   read: CommitteeDetails,
   {asked: params, office, panels, history}: PageExtras,
-  reader: PageReader,
+  reader: PageViewerContext,
 ) {
   const {row, kind, seats, members, counts, warnings} = read
   const {ability, lang, today, t} = reader
@@ -100,7 +100,7 @@ export function committeePage(
 }
 
 /** Describes the legal requirements for the committee's terms, renewals and vacancies. */
-function describeTermRules({kind: {termYears}, law}: CommitteeDetails, day: Day, {t}: PageReader): string[] {
+function describeTermRules({kind: {termYears}, law}: CommitteeDetails, day: Day, {t}: PageViewerContext): string[] {
   return [
     ...(termYears === null ? [] : [t('committee.law.term', {years: termYears})]),
     ...(law ? [t('committee.law.renewal', {days: law.number('renewDays', day)})] : []),
@@ -113,7 +113,7 @@ function describeTermRules({kind: {termYears}, law}: CommitteeDetails, day: Day,
 /**
  * The people who hold one role on the committee, such as expert, with the number that the law requires in that role.
  */
-function buildCapacityGroup(count: SeatCount, keeps: string | null, {t}: PageReader) {
+function buildCapacityGroup(count: SeatCount, keeps: string | null, {t}: PageViewerContext) {
   const {capacity, least, most, have, state} = count
   const wanted =
     most === null
@@ -138,7 +138,7 @@ function buildMemberRow(
   member: SeatWithHolder,
   {seats}: CommitteeDetails,
   keeps: string | null,
-  {today, t}: PageReader,
+  {today, t}: PageViewerContext,
 ) {
   const seat = seats.find(({id}) => id === member.id) as CommitteeMemberTable
   const fields = seat.fields === null ? [] : readJson(seat.fields)
@@ -189,7 +189,7 @@ const buildInactiveMemberRow = (
   seat: CommitteeMemberTable & {hasDeparted?: true},
   keeps: string | null,
   isVacant: boolean,
-  {t}: PageReader,
+  {t}: PageViewerContext,
 ) => ({
   name: seat.name,
   capacity: t(`committee.capacity.${seat.capacity}`),
@@ -202,7 +202,7 @@ const buildInactiveMemberRow = (
 })
 
 /** Builds the warning about a vacancy or an ending term, with its deadline and, for a vacancy, a link to fill it. */
-function buildWarningCallout(warning: SeatWarning, keeps: string | null, {today, t}: PageReader) {
+function buildWarningCallout(warning: SeatWarning, keeps: string | null, {today, t}: PageViewerContext) {
   const tone = warning.dueOn !== null && warning.dueOn < today ? 'danger' : 'attention'
   const until = warning.dueOn === null ? '' : t('committee.warning.until', {day: warning.dueOn})
   if (warning.about !== 'vacancy') {
@@ -224,7 +224,7 @@ const filteredListPath = ({kind, closed, text}: CommitteeFilter): string =>
   withQuery(committeesPath, {q: text, kind, closed: closed ? 'yes' : null})
 
 /** Builds the list of committees, `/committees`. */
-export function committeesPage(read: readonly CommitteeDetails[], filter: CommitteeFilter, reader: PageReader) {
+export function committeesPage(read: readonly CommitteeDetails[], filter: CommitteeFilter, reader: PageViewerContext) {
   const {ability, lang, t} = reader
   const title = t('committee.many')
   const canEdit = canSome(ability, 'edit', 'Committee')
@@ -266,7 +266,7 @@ export function committeesPage(read: readonly CommitteeDetails[], filter: Commit
   }
 }
 
-const kindFilter = (kind: string | null, {lang, t}: PageReader) =>
+const kindFilter = (kind: string | null, {lang, t}: PageViewerContext) =>
   formModel(
     {
       fields: [
@@ -286,7 +286,7 @@ const kindFilter = (kind: string | null, {lang, t}: PageReader) =>
     t,
   ).list
 
-function buildCommitteeRow(read: CommitteeDetails, {ability, lang, t}: PageReader) {
+function buildCommitteeRow(read: CommitteeDetails, {ability, lang, t}: PageViewerContext) {
   const {row, members, seats} = read
   const ends = members.flatMap(({id}) => seats.find((seat) => seat.id === id)?.toDay ?? []).sort()
   const missing = countVacantSeats(read)

@@ -1,6 +1,6 @@
 import {can, canSome, type Deps} from '#core'
 import {forbidden, notFound, orNotFound} from '#lib'
-import {isGroup, unitDirectory} from '#modules/personnel'
+import {isSubunitWithinOffice, unitDirectory} from '#modules/personnel'
 import {loadTimeline} from '#services/history'
 import {listRoutes} from '#services/lists'
 import {type Day, isDay, readThaiDate} from '#thai'
@@ -138,6 +138,6 @@ async function editableOffices(ctx: Ctx, {db}: Deps) {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'edit', 'Committee')) throw forbidden()
   return [...(await unitDirectory(db)).values()]
-    .filter((unit) => unit.closedOn === null && !isGroup(unit))
+    .filter((unit) => unit.closedOn === null && !isSubunitWithinOffice(unit))
     .filter(({id}) => can(ability, 'edit', 'Committee', {unitId: id}))
 }

@@ -2,7 +2,7 @@
 // seat is the current holder of the position.
 
 import {type RecordedEvent, type Tx, transact} from '#core'
-import {endGrantsOverRecord, grantRoleOverRecord} from '#services/accounts'
+import {endRecordScopedGrants, grantRoleOverRecord} from '#services/accounts'
 import {type JobRunner, scheduleJob} from '#services/jobs'
 import type {CommitteeTable} from '../tables.ts'
 import {listOpenCommittees} from './committee.store.ts'
@@ -32,7 +32,7 @@ export async function syncCommitteeAccess(tx: Tx, committee: CommitteeTable): Pr
   const moved: string[] = []
   for (const accountId of grants.keys())
     if (!readers.has(accountId)) {
-      await endGrantsOverRecord(tx, accountId, over, {unitId, reason: name})
+      await endRecordScopedGrants(tx, accountId, over, {unitId, reason: name})
       grants.delete(accountId)
     }
   for (const accountId of readers)

@@ -2,12 +2,12 @@
 
 import {sql} from 'kysely'
 import {type Ability, columnMatchesSearch, type Reader, readInBatches, visible, type Writer, withEvents} from '#core'
-import {leftService, matchesCurrentOfficialText} from '#modules/personnel'
+import {leftServiceStatus, matchesCurrentOfficialText} from '#modules/personnel'
 import type {ResponsibilityHolder} from '#services/handover'
 import type {Day} from '#thai'
 import {buildNormalisedSearchText} from '#thai'
 import type {CommitteeMemberTable} from '../tables.ts'
-import {capacitiesEndingOnLeavingOffice} from './member.ts'
+import {seatRolesTiedToOffice} from './member.ts'
 
 export const committeeMembers = withEvents('committeeMember', {
   subject: 'Committee',
@@ -57,7 +57,7 @@ export async function filterCivilServantIds(db: Reader, officialIds: readonly st
       .select('id')
       .where('id', 'in', batch)
       .where('personnelType', '=', 'ข้าราชการ')
-      .where('status', '<>', leftService),
+      .where('status', '<>', leftServiceStatus),
   )
   return new Set(rows.map(({id}) => id))
 }
@@ -76,7 +76,7 @@ const selectSeatCandidates = (db: Reader, ability: Ability) =>
       'unit.name as unitName',
       'unit.ministry',
     ])
-    .where('official.status', '<>', leftService)
+    .where('official.status', '<>', leftServiceStatus)
     .where(visible(ability, 'seat', 'Official', 'official'))
 
 /** Officials in service who may be given a seat, found by part of their name. */
@@ -115,7 +115,7 @@ export async function findAgencyHeadId(db: Reader, agency: string): Promise<stri
     .select('official.id')
     .where('unit.name', '=', agency)
     .where('official.positionType', '=', 'อำนวยการ')
-    .where('official.status', '<>', leftService)
+    .where('official.status', '<>', leftServiceStatus)
     .orderBy('official.sortKey')
     .executeTakeFirst()
   return row?.id ?? null
@@ -160,7 +160,7 @@ export const listSeatsToHandOver = (db: Reader, holder: ResponsibilityHolder, da
     .leftJoin('committeeMember as successor', 'successor.replacesId', 'seat.id')
     .where('seat.positionId', 'is', null)
     .where('seat.office', 'is', null)
-    .where('seat.capacity', 'in', capacitiesEndingOnLeavingOffice)
+    .where('seat.capacity', 'in', seatRolesTiedToOffice)
     .where((is) =>
       is('seat.endedOn', 'is', null).or(is('seat.endedOn', '>', day).and('seat.endedOn', '>', is.ref('seat.fromDay'))),
     )

@@ -5,7 +5,7 @@ import {conflict, invalidField, notFound, Refusal} from '#lib'
 import {findPermittedPosition} from '#modules/personnel'
 import {findOpenAccountId} from '#services/accounts'
 import {addDays, type Day, fullName} from '#thai'
-import type {Consequence} from '#web'
+import type {LabelledDerivedValue} from '#web'
 import type {CommitteeMemberTable, CommitteeTable} from '../tables.ts'
 import {lockEditableCommittee} from './committee.actions.ts'
 import {committeeRequirementsOn} from './committee-kind.ts'
@@ -301,7 +301,7 @@ export async function describePredecessorEnd(
   db: Reader,
   seat: CommitteeMemberTable,
   t: Translate,
-): Promise<Consequence[]> {
+): Promise<LabelledDerivedValue[]> {
   const predecessors = (await listCommitteeSeats(db, [seat.committeeId])).filter(({id}) => id === seat.replacesId)
   return predecessors.map(({name, endedOn}) => ({
     label: `${name} · ${t('committee.lastDay')}`,

@@ -5,10 +5,10 @@ import {buildImportFormOptions, sendExampleWorkbook, tableUploadField} from '#se
 import {type Day, fullName} from '#thai'
 import {
   type Ctx,
+  createChildEntryLoader,
   formGroup,
   formModel,
   getPageReader,
-  loadEntry,
   type Option,
   pageHead,
   type Routes,
@@ -238,7 +238,7 @@ type WithSeat = CommitteeTable & {entry: CommitteeMemberTable}
 
 function seatRoutes(router: Routes, deps: Deps): void {
   const editable = (ctx: Ctx) => loadEditableCommittee(ctx, deps)
-  const load = loadEntry(deps, editable, (db, id) => listCommitteeSeats(db, [id]), 'member')
+  const load = createChildEntryLoader(deps, editable, (db, id) => listCommitteeSeats(db, [id]), 'member')
   const form = formGroup<WithSeat>(router, deps, {messages: 'committee', load, above: committeeCrumbs})
   const ofSeat = (name: string, path = name, grave = false) => ({
     path: `${members}/:member/${path}`,

@@ -32,14 +32,7 @@ export const countsAsMember = (capacity: string): boolean => capacity !== 'secre
  * The capacities whose seat ends when the official leaves office. Other members, such as experts, sit in a personal
  * capacity and remain after retirement.
  */
-export const capacitiesEndingOnLeavingOffice = [
-  'chair',
-  'vice-chair',
-  'elected',
-  'member',
-  'member-secretary',
-  'secretary',
-]
+export const seatRolesTiedToOffice = ['chair', 'vice-chair', 'elected', 'member', 'member-secretary', 'secretary']
 
 /**
  * Whether a seat was occupied on a date. A member remains in the seat after the term expires, until the membership is

@@ -13,13 +13,13 @@ import {
   loadTermRules,
   type SeatCount,
   type SeatWarning,
-  type TermRules,
+  type TermOfOfficeRules,
 } from './seat-status.ts'
 
 export type CommitteeDetails = {
   row: CommitteeTable
   kind: CommitteeRequirements
-  law: TermRules | null
+  law: TermOfOfficeRules | null
   seats: CommitteeMemberTable[]
   /** The seats with their holders on the requested date. */
   members: SeatWithHolder[]

@@ -11,8 +11,8 @@ import {
   calculateTermYears,
   countConsecutiveTerms,
   countSeatsByCapacity,
-  renewalRule,
-  vacancyRule,
+  seatVacancyDeadlineRuleId,
+  subcommitteeRenewalRuleId,
 } from './seat-status.ts'
 import {findSeatSuccessor, listMembersAtTermEnd, seatRenewalDate} from './successions.ts'
 
@@ -32,7 +32,7 @@ const highest = (seats: Seat[], measure: (seat: Seat) => number) =>
 const newest = (seats: Seat[]) => highest(seats, ({fromDay}) => Date.parse(fromDay))
 
 function successionForm(seats: Seat[], {ruleId, occurrence}: FormToFixBreachContext) {
-  const isVacancy = ruleId === vacancyRule
+  const isVacancy = ruleId === seatVacancyDeadlineRuleId
   const former = isVacancy ? seats.filter(({id}) => id === occurrence) : listMembersAtTermEnd(seats, occurrence)
   const unfilled = former.find((seat) => !(isVacancy ? findSeatSuccessor(seat, seats) : seatRenewalDate(seat, seats)))
   return (
@@ -114,7 +114,7 @@ export async function findFormToFixCommitteeBreach(
   if (!committee || committee.closedOn !== null) return null
   const seats = await listCommitteeSeats(deps.db, [id])
   if (seats.length === 0) return appointmentForm(id, 'chair')
-  const isSuccession = ruleId === vacancyRule || ruleId === renewalRule
+  const isSuccession = ruleId === seatVacancyDeadlineRuleId || ruleId === subcommitteeRenewalRuleId
   return (
     (isSuccession ? successionForm(seats, context) : await compositionForm(committee, seats, fact, context)) ?? null
   )

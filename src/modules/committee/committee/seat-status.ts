@@ -85,17 +85,22 @@ export type SeatWarning =
 /** How many months before the end of a term the warning appears. */
 const termWarningMonths = 4
 
-export const renewalRule = 'civil-service/subcommittee-renewed-in-60-days'
-export const vacancyRule = 'civil-service/vacancy-filled-in-30-days'
+export const subcommitteeRenewalRuleId = 'civil-service/subcommittee-renewed-in-60-days'
+export const seatVacancyDeadlineRuleId = 'civil-service/vacancy-filled-in-30-days'
 const ruleParameters = {
-  renewDays: {rule: renewalRule, name: 'days'},
-  vacancyDays: {rule: vacancyRule, name: 'days'},
-  daysLeft: {rule: vacancyRule, name: 'daysLeft'},
+  renewDays: {rule: subcommitteeRenewalRuleId, name: 'days'},
+  vacancyDays: {rule: seatVacancyDeadlineRuleId, name: 'days'},
+  daysLeft: {rule: seatVacancyDeadlineRuleId, name: 'daysLeft'},
 }
 
 export const loadTermRules = (deps: Pick<Deps, 'modules' | 'clock' | 'db' | 'officeLaw'>) =>
-  loadRuleDeadlines(deps, deps.db, {renewal: renewalRule, vacancy: vacancyRule}, ruleParameters)
-export type TermRules = Awaited<ReturnType<typeof loadTermRules>>
+  loadRuleDeadlines(
+    deps,
+    deps.db,
+    {renewal: subcommitteeRenewalRuleId, vacancy: seatVacancyDeadlineRuleId},
+    ruleParameters,
+  )
+export type TermOfOfficeRules = Awaited<ReturnType<typeof loadTermRules>>
 
 /**
  * Warns of a seat without a term whose holder has left according to the personnel register. The warning remains until
@@ -110,7 +115,7 @@ function departureWarnings(seat: SeatTerm, seats: readonly SeatTerm[], day: Day)
   return isFilled ? [] : [{about: 'vacancy', seat, since, dueOn: null, optional: false}]
 }
 
-export function listSeatWarnings(seats: readonly SeatTerm[], law: TermRules | null, day: Day): SeatWarning[] {
+export function listSeatWarnings(seats: readonly SeatTerm[], law: TermOfOfficeRules | null, day: Day): SeatWarning[] {
   const vacant = listSeatVacancies(seats, day).map(({seat, since, daysLeft}): SeatWarning => {
     const optional = law !== null && daysLeft < law.number('daysLeft', day)
     const dueOn = law && !optional ? law.dueOn('vacancy', {countsFrom: since}) : null

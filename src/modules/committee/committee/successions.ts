@@ -2,7 +2,12 @@
 import type {Occurrence} from '#core/rules'
 import {type Day, daysBetween, formatDay} from '#thai'
 import type {CommitteeMemberTable} from '../tables.ts'
-import {renewalRule, type SeatTerm, type TermRules, vacancyRule} from './seat-status.ts'
+import {
+  type SeatTerm,
+  seatVacancyDeadlineRuleId,
+  subcommitteeRenewalRuleId,
+  type TermOfOfficeRules,
+} from './seat-status.ts'
 
 type Seat = SeatTerm & Pick<CommitteeMemberTable, 'endedReason'>
 
@@ -46,7 +51,7 @@ export function seatRenewalDate(seat: SeatTerm, seats: readonly SeatTerm[]): Day
  * The context for checking a committee's vacancies and term renewals as of `day`. `closedOn` is the date on which the
  * committee was closed, or null if it was still open on `day`.
  */
-type Context = {day: Day; closedOn: Day | null; law: TermRules}
+type Context = {day: Day; closedOn: Day | null; law: TermOfOfficeRules}
 
 /**
  * Lists each vacancy and each expired term of a committee, so that the compliance rules can check whether new members
@@ -60,7 +65,7 @@ export function listVacanciesAndRenewalsToCheck(
     doneOn !== null || closedOn === null || (dueOn !== null && dueOn < closedOn)
   const termEnds = [...new Set(seats.flatMap(({toDay}) => (toDay !== null && toDay < day ? toDay : [])))].sort()
   return {
-    [vacancyRule]: vacanciesUntil(seats, day).map(({id, since, toDay, filledOn}) => ({
+    [seatVacancyDeadlineRuleId]: vacanciesUntil(seats, day).map(({id, since, toDay, filledOn}) => ({
       key: id,
       name: `ตำแหน่งว่างเมื่อ ${formatDay(since, 'th', 'short')}`,
       facts: {
@@ -70,7 +75,7 @@ export function listVacanciesAndRenewalsToCheck(
       },
       hasLapsed: closedOn !== null || toDay < day,
     })),
-    [renewalRule]: termEnds.flatMap((termEndedOn) => {
+    [subcommitteeRenewalRuleId]: termEnds.flatMap((termEndedOn) => {
       const dates = listMembersAtTermEnd(seats, termEndedOn).map((seat) => seatRenewalDate(seat, seats))
       if (dates.length === 0) return []
       const renewedOn = dates.includes(null) ? null : (dates.sort().at(-1) ?? null)

@@ -10,14 +10,14 @@ import {removeResolutionWithTasks} from '../from-paper/past-resolution.actions.t
 import {agendaTemplate} from '../meeting/agenda.paper.ts'
 import {invitationTemplate} from '../meeting/invitation.paper.ts'
 import {findMeetingByNumber, type MeetingRow, meetings} from '../meeting/meeting.store.ts'
-import {isActualEventTime, isMeetingFromPaper} from '../meeting/meeting.ts'
+import {isMeetingFromPaper, wasRecordedLiveAtMeeting} from '../meeting/meeting.ts'
 import {loadLiveMeeting} from '../meeting/meeting-file.ts'
 import {listSeatsOnDate} from '../meeting/seat.store.ts'
 import {proposeMinutesCompletionDate} from '../minutes/completion.actions.ts'
 import {proceedingsPath} from '../proceedings/proceedings.ts'
 import {indexResolutionTexts} from '../register/search.store.ts'
 import {summarizeChallengeBallots} from '../resolution/resolution.actions.ts'
-import {listResolutionBallots, resolutionOfItem, resolutions} from '../resolution/resolution.store.ts'
+import {findAgendaItemResolution, listResolutionBallots, resolutions} from '../resolution/resolution.store.ts'
 import {resolutionSubject} from '../resolution/resolution.ts'
 import {validateResolutionWording} from '../resolution/resolution-wording.ts'
 import {tallyVote, toVotesByMember} from '../resolution/vote.ts'
@@ -121,7 +121,7 @@ export const meetingRecordCorrection = meetings.correction({
       after: {present: names(came), ...(stayed.length > 0 && {stayed: names(stayed)})},
       reason,
     })
-    if (!isActualEventTime(row, row.endedAt)) await proposeMinutesCompletionDate(tx, id)
+    if (!wasRecordedLiveAtMeeting(row, row.endedAt)) await proposeMinutesCompletionDate(tx, id)
     // After attendance is corrected, the number of members present is updated automatically only for resolutions passed
     // without a vote count. Where votes were counted, the secretary must correct the figures, because only the
     // secretary knows how the members voted.
@@ -160,7 +160,7 @@ export async function correctVote(tx: Tx, id: string, itemId: string, input: Cor
   const room = await loadLiveMeeting(tx, (await lockMeetingWithAttendance(tx, id)).row, tx)
   await assertMinutesUnconfirmed(tx, id)
   const item = await lockEditableAgendaItem(tx, id, itemId, input.version)
-  const resolution = orNotFound(await resolutionOfItem(tx.db, tx.ability, itemId))
+  const resolution = orNotFound(await findAgendaItemResolution(tx.db, tx.ability, itemId))
   tx.require('edit', resolutionSubject, resolution)
   const recusals = await listItemRecusals(tx.db, [itemId])
   const present = listClosedItemParticipants(room, item, recusals).map((seat) => seat.id)
@@ -261,7 +261,7 @@ export async function assertResolutionUnused(db: Reader, {item, resolution}: Omi
 export async function withdrawVote(tx: Tx, meetingId: string, itemId: string, reason: string, version: number) {
   const {row} = await lockMeetingWithAttendance(tx, meetingId)
   const item = await lockEditableAgendaItem(tx, meetingId, itemId, version)
-  const resolution = orNotFound(await resolutionOfItem(tx.db, tx.ability, itemId))
+  const resolution = orNotFound(await findAgendaItemResolution(tx.db, tx.ability, itemId))
   tx.require('edit', resolutionSubject, resolution)
   await assertMinutesUnconfirmed(tx, meetingId)
   await assertResolutionWithdrawable(tx.db, {row, item, resolution})

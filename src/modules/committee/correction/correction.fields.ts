@@ -1,7 +1,7 @@
 // The fields by which the record of a meeting and a vote are corrected.
 
 import {field, type Input, type VersionedInput} from '#web'
-import {buildFieldError, multipleChoiceSchema, requiredTickedIds} from '#web/fields'
+import {buildFieldError, multipleChoiceSchema, requiredCheckboxIdsSchema} from '#web/fields'
 import {agendaItemFields} from '../agenda/agenda-item.fields.ts'
 import {meetingFields} from '../meeting/meeting.fields.ts'
 import {clockTimeSchema} from '../meeting/meeting.ts'
@@ -14,10 +14,10 @@ const hourField = (label: string) => field.custom({kind: 'text', label, width: '
 export const meetingRecordFields = {
   opened: hourField('correction.record.opened'),
   ended: hourField('correction.record.ended'),
-  came: field.custom({kind: 'checkboxes', label: 'correction.record.came'}, requiredTickedIds()),
+  came: field.custom({kind: 'checkboxes', label: 'correction.record.came'}, requiredCheckboxIdsSchema()),
   stayed: field.custom(
     {kind: 'checkboxes', label: 'correction.record.stayed', optional: true},
-    requiredTickedIds().catch([]),
+    requiredCheckboxIdsSchema().catch([]),
   ),
   presiderId: field.reference({label: 'correction.record.presider', optional: true}),
   reason,
@@ -27,8 +27,8 @@ export type MeetingRecordInput = Input<typeof meetingRecordFields>
 export const meetingNumberFields = {number: field.integer(1, 999, {label: 'meeting.field.number'}), reason}
 export type MeetingNumberInput = Input<typeof meetingNumberFields>
 
-export const electronicControlsFields = {controls: meetingFields.controls, reason}
-export type ElectronicControlsInput = Input<typeof electronicControlsFields>
+export const meetingSafeguardsCorrectionFields = {controls: meetingFields.controls, reason}
+export type ElectronicControlsInput = Input<typeof meetingSafeguardsCorrectionFields>
 
 export const voteCorrectionFields = {
   ...voteCountFields,

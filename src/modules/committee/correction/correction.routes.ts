@@ -27,10 +27,10 @@ import {
 } from './correction.actions.ts'
 import {
   buildMistakenRecusalsField,
-  electronicControlsFields,
   itemCorrectionFields,
   meetingNumberFields,
   meetingRecordFields,
+  meetingSafeguardsCorrectionFields,
   validateRetroactiveRecusal,
   voteCorrectionFields,
 } from './correction.fields.ts'
@@ -102,7 +102,7 @@ export function correctionRoutes(router: Routes, deps: Deps): void {
   meetingForm('controls', {
     path: `${meetingPath(':id')}/controls`,
     ...correctionForm(deps, onlineMeetingSafeguardsCorrection),
-    fields: electronicControlsFields,
+    fields: meetingSafeguardsCorrectionFields,
     messages: 'meeting',
     values: (row) => ({controls: readJson(row.electronicControls ?? '[]')}),
   })

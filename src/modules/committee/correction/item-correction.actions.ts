@@ -10,12 +10,12 @@ import {listLaterCarriedItems} from '../agenda/papers.store.ts'
 import {listItemRecusals, recusals} from '../agenda/recusal.store.ts'
 import {isRecusalActive, seatPersonId} from '../agenda/recusal.ts'
 import {copyRecusals, findInterestConflicts} from '../agenda/recusal-detection.ts'
-import {retitleLaterItems} from '../follow-up/follow-up.actions.ts'
+import {copyTitleToSuccessorItems} from '../follow-up/follow-up.actions.ts'
 import {meetings} from '../meeting/meeting.store.ts'
 import {listSeatsOnDate, type Seat} from '../meeting/seat.store.ts'
 import {indexResolutionTexts} from '../register/search.store.ts'
 import {summarizeChallengeBallots} from '../resolution/resolution.actions.ts'
-import {ballots, listResolutionBallots, resolutionOfItem, resolutions} from '../resolution/resolution.store.ts'
+import {ballots, findAgendaItemResolution, listResolutionBallots, resolutions} from '../resolution/resolution.store.ts'
 import {assertMinutesUnconfirmed} from '../room/item-in-room.actions.ts'
 import {lockMeetingWithAttendance} from '../room/room.actions.ts'
 import {calculateRoomQuorum, listClosedItemParticipants, type RoomAttendance} from '../room/sitting.ts'
@@ -75,7 +75,7 @@ async function recountVoteWithout(
   {id, name}: Seat,
   reason: string,
 ) {
-  const resolution = await resolutionOfItem(tx.db, tx.ability, item.id)
+  const resolution = await findAgendaItemResolution(tx.db, tx.ability, item.id)
   if (!resolution) return
   const all = await listItemRecusals(tx.db, [item.id])
   const participants = listClosedItemParticipants(room, item, all)
@@ -105,7 +105,7 @@ export async function recountConflictedVoters(
   item: AgendaItemTable,
   reason?: string,
 ): Promise<void> {
-  const resolution = await resolutionOfItem(tx.db, tx.ability, item.id)
+  const resolution = await findAgendaItemResolution(tx.db, tx.ability, item.id)
   if (!resolution) return
   const all = await listItemRecusals(tx.db, [item.id])
   const conflicts = await findInterestConflicts(
@@ -142,7 +142,7 @@ export async function correctClosedAgendaItem(
     ? {}
     : {before: {parties: joinPartyNames(stored)}, after: {parties: joinPartyNames(people)}}
   await agendaItems.change(tx, item, {title, background, proposal}, 'changed', {...concerned, reason})
-  await retitleLaterItems(tx, item, title)
+  await copyTitleToSuccessorItems(tx, item, title)
   await setAgendaItemParties(tx.db, id, people)
   const conflicts = await findInterestConflicts(tx, room.seats, people)
   for (const recusalId of input.recusalIds) {
@@ -154,7 +154,7 @@ export async function correctClosedAgendaItem(
   }
   if (recusedId && ground) await recuseLate(tx, room, item, {memberId: recusedId, ground, reason})
   if (!isUntouched || recusedId) await recountConflictedVoters(tx, room, item, reason)
-  const resolution = await resolutionOfItem(tx.db, tx.ability, id)
+  const resolution = await findAgendaItemResolution(tx.db, tx.ability, id)
   if (resolution) await indexResolutionTexts(tx.db, resolution.resolvedOn, [title, ...people.map(({name}) => name)])
   await invalidateAllAbilities(tx)
 }

@@ -12,11 +12,11 @@ import {resolutionSubject} from '../resolution/resolution.ts'
 import type {AgendaItemTable} from '../tables.ts'
 import {
   deleteCopiedAnswerFile,
-  insertCopiedAnswerFile,
   listAgendaItemsByIds,
   listCopiedAnswerFiles,
   listTasksOfAgendaItems,
   listUnopenedMeetingFollowUps,
+  recordEnclosureCopiedFromReply,
 } from './follow-up.store.ts'
 import {hasConfidentialSource} from './follow-up.ts'
 
@@ -84,7 +84,7 @@ async function addMissing(tx: Tx, keys: Keys, item: AgendaItemTable, answers: re
     if (settled.includes(file.id) || isAttachedByHand(file)) continue
     const [fileId] = await copyFiles(tx, keys, [file], {...owner, prefix: prefix && `${prefix} - `})
     if (!fileId) continue
-    await insertCopiedAnswerFile(tx.db, {fileId, itemId: item.id, originalId: file.id, prefix})
+    await recordEnclosureCopiedFromReply(tx.db, {fileId, itemId: item.id, originalId: file.id, prefix})
     hasNew = true
   }
   if (hasNew) await notifyAttachmentChange(tx, item, 'papers', item.title)

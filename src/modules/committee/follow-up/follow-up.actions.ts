@@ -25,10 +25,10 @@ import {withLetterDocuments} from '../oversight/letter-document.ts'
 import type {AgendaItemTable, MeetingTable} from '../tables.ts'
 import {
   listAgendaItemsByIds,
+  listContinuingAgendaItems,
   listLettersToFollowUp,
   listPendingFollowUpItems,
   listResolutionsToFollowUp,
-  listSuccessorItems,
   listTasksOfAgendaItems,
 } from './follow-up.store.ts'
 import {
@@ -127,7 +127,7 @@ const isDropped = ({state, background}: AgendaItemTable): boolean => state === '
 async function addFollowUpItem(tx: Tx, meeting: MeetingTable, {id, origin, wording}: Source): Promise<void> {
   const source = {sourceSubject: origin ? agendaItemSubject : oversightLetterSubject, sourceId: id}
   const matter = {...wording(meeting.heldOn), ...source, part: 3, secrecy: origin?.secrecy ?? 'open'}
-  const previous = (await listSuccessorItems(tx.db, id)).at(-1)
+  const previous = (await listContinuingAgendaItems(tx.db, id)).at(-1)
   const item = await appendAgendaItem(tx, meeting, matter, [], 'added')
   // Members who were recused from the previous follow-up item are recused from the new item too, so that they cannot
   // read the answers that it reports.
@@ -174,8 +174,8 @@ async function inheritRecusals(tx: Tx, meeting: MeetingTable, origin: AgendaItem
  * Copies an item's corrected title to its carried-over and follow-up items, except those that the secretary has renamed
  * or a meeting has dealt with.
  */
-export async function retitleLaterItems(tx: Tx, earlier: AgendaItemTable, corrected: string): Promise<void> {
-  for (const {id} of await listSuccessorItems(tx.db, earlier.id)) {
+export async function copyTitleToSuccessorItems(tx: Tx, earlier: AgendaItemTable, corrected: string): Promise<void> {
+  for (const {id} of await listContinuingAgendaItems(tx.db, earlier.id)) {
     const item = await agendaItems.locked(tx, id, null)
     const titleFrom = (title: string) =>
       item.carriedFrom === earlier.id ? title : formatFollowUpItemTitle({...earlier, title})
@@ -185,6 +185,6 @@ export async function retitleLaterItems(tx: Tx, earlier: AgendaItemTable, correc
       await agendaItems.change(tx, item, {title})
       if (item.toldOn) await recordAgendaChange(tx, item, {kind: 'changed', titleBefore: item.title, titleAfter: title})
     }
-    await retitleLaterItems(tx, item, title)
+    await copyTitleToSuccessorItems(tx, item, title)
   }
 }

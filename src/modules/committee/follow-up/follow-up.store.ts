@@ -1,6 +1,6 @@
 import type {Reader, Writer} from '#core'
-import type {CopiedAnswerFileTable} from '../agenda/tables.ts'
-import {draftLetterNumber} from '../oversight/letter.ts'
+import type {EnclosureCopiedFromReplyTable} from '../agenda/tables.ts'
+import {unsignedLetterNumberPlaceholder} from '../oversight/letter.ts'
 import {followUpSourceSubjects} from './follow-up.ts'
 
 const nonEmptyIdList = (ids: readonly string[]) => ['', ...ids]
@@ -58,7 +58,7 @@ export const listLettersToFollowUp = (db: Reader, committeeId: string, ids: read
     .innerJoin('oversightProject', 'oversightProject.id', 'oversightLetter.projectId')
     .selectAll('oversightLetter')
     .select(['oversightProject.name as projectName', 'oversightProject.agency'])
-    .where('oversightLetter.letter', '<>', draftLetterNumber)
+    .where('oversightLetter.letter', '<>', unsignedLetterNumberPlaceholder)
     .where('oversightProject.committeeId', '=', committeeId)
     .where((where) =>
       where.or([where('answeredOn', 'is', null), where('oversightLetter.id', 'in', nonEmptyIdList(ids))]),
@@ -102,14 +102,14 @@ export const listCopiedAnswerFiles = (db: Reader, sourceId: string) =>
     .where('agendaItem.sourceId', '=', sourceId)
     .execute()
 
-export const insertCopiedAnswerFile = (db: Writer, row: CopiedAnswerFileTable) =>
+export const recordEnclosureCopiedFromReply = (db: Writer, row: EnclosureCopiedFromReplyTable) =>
   db.insertInto('answerCopy').values(row).execute()
 
 export const deleteCopiedAnswerFile = (db: Writer, fileId: string) =>
   db.deleteFrom('answerCopy').where('fileId', '=', fileId).execute()
 
 /** Lists the items that continue an agenda item: its carried-over copies and its follow-ups. */
-export const listSuccessorItems = (db: Reader, id: string) =>
+export const listContinuingAgendaItems = (db: Reader, id: string) =>
   db
     .selectFrom('agendaItem')
     .select('id')

@@ -1,6 +1,6 @@
 // The fields with which a past meeting and its resolutions are copied from the minutes.
 import {z} from 'zod'
-import {paperFields} from '#services/from-paper'
+import {commonPaperRecordFields} from '#services/from-paper'
 import {type Day, readClockTime} from '#thai'
 import {field, type Input} from '#web'
 import {buildFieldError, optionalText} from '#web/fields'
@@ -35,14 +35,14 @@ export const pastMeetingFields = {
   committeeId: field.reference({label: 'meeting.field.committee'}),
   number: field.integer(1, 999, {label: 'meeting.field.number', help: true}),
   doneOn: field.custom(
-    {...paperFields.doneOn.widget, label: 'meeting.field.heldOn', help: true},
-    paperFields.doneOn.schema,
+    {...commonPaperRecordFields.doneOn.widget, label: 'meeting.field.heldOn', help: true},
+    commonPaperRecordFields.doneOn.schema,
   ),
   ...pastTimeAndPlaceFields,
   signer: field.text(200),
   scans: field.custom(
-    {...paperFields.scans.widget, label: 'pastMeeting.field.scans', help: true},
-    paperFields.scans.schema,
+    {...commonPaperRecordFields.scans.widget, label: 'pastMeeting.field.scans', help: true},
+    commonPaperRecordFields.scans.schema,
   ),
   secret: field.checkbox({help: true}),
   resolutions: field.rows({

@@ -9,9 +9,14 @@ import {agendaItems, listAllAgendaItems} from '../agenda/agenda-item.store.ts'
 import {assignTaskToOwners, removeAnswerFiles} from '../assignment/assignment.actions.ts'
 import {resolutionTaskSubject} from '../assignment/assignment.ts'
 import {createTaskOwnersResolver} from '../assignment/owner.ts'
-import {retitleLaterItems, syncFollowUpItems} from '../follow-up/follow-up.actions.ts'
+import {copyTitleToSuccessorItems, syncFollowUpItems} from '../follow-up/follow-up.actions.ts'
 import {indexResolutionTexts} from '../register/search.store.ts'
-import {listResolutionTasks, resolutionOfItem, resolutions, resolutionTasks} from '../resolution/resolution.store.ts'
+import {
+  findAgendaItemResolution,
+  listResolutionTasks,
+  resolutions,
+  resolutionTasks,
+} from '../resolution/resolution.store.ts'
 import {resolutionSubject} from '../resolution/resolution.ts'
 import {redraftResolutionLetters} from '../resolution/resolution-letter.actions.ts'
 import {listResolutionLetters} from '../resolution/resolution-letter.store.ts'
@@ -97,7 +102,7 @@ export async function correctPaperResolution(
 ): Promise<void> {
   const {title, text, reason} = input
   const item = await lockEditableAgendaItem(tx, meeting.id, itemId, input.version)
-  const resolution = orNotFound(await resolutionOfItem(tx.db, tx.ability, itemId))
+  const resolution = orNotFound(await findAgendaItemResolution(tx.db, tx.ability, itemId))
   if (input.remove) return removePaperResolution(tx, resolution, reason)
   await agendaItems.change(tx, item, {title, resolution: text}, 'changed', {reason})
   await resolutions.change(tx, resolution, {text}, 'copy-corrected', {reason})
@@ -108,5 +113,5 @@ export async function correctPaperResolution(
     if (task.what === resolution.text && task.what !== text)
       await resolutionTasks.change(tx, task, {what: text}, 'task-corrected', {reason})
   await redraftResolutionLetters(tx, before)
-  await retitleLaterItems(tx, item, title)
+  await copyTitleToSuccessorItems(tx, item, title)
 }

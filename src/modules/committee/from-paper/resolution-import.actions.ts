@@ -21,7 +21,7 @@ import {committees} from '../committee/committee.store.ts'
 import {findMeetingByNumber, meetings} from '../meeting/meeting.store.ts'
 import {isMeetingFromPaper, meetingYearOf} from '../meeting/meeting.ts'
 import {resolutionTasksPath} from '../register/register.ts'
-import {listResolutionTasks, resolutionOfItem} from '../resolution/resolution.store.ts'
+import {findAgendaItemResolution, listResolutionTasks} from '../resolution/resolution.store.ts'
 import type {CommitteeTable, MeetingTable} from '../tables.ts'
 import {addPastMeeting} from './past-meeting.actions.ts'
 import {addPaperResolution} from './past-resolution.actions.ts'
@@ -74,7 +74,7 @@ async function addRow(
   const item = (await listAllAgendaItems(tx.db, meeting.id)).find(
     (each) => each.title === title && each.resolution === text,
   )
-  const known = item && (await resolutionOfItem(tx.db, tx.ability, item.id))
+  const known = item && (await findAgendaItemResolution(tx.db, tx.ability, item.id))
   const {id, itemId} = known ?? (await addPaperResolution(tx, meeting, {title, text, who: null, dueOn: null}))
   const rows = (await listResolutionTasks(tx.db, id)).filter((task) => task.what === what)
   const rowsOfOwners = owners.map((owner) => rows.find((task) => task.who === row.who || isSameOwner(task, owner)))

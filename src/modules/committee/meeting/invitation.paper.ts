@@ -14,7 +14,7 @@ import {
 } from '#services/documents'
 import {type Day, formatDay} from '#thai'
 import {listAllAgendaItems} from '../agenda/agenda-item.store.ts'
-import {findSeatHolderName, secretaryCapacities} from '../committee/chair.ts'
+import {findSeatHolderName, secretaryRolesByPreference} from '../committee/chair.ts'
 import {formatSecretariatName, prependSpaceIfAbbreviated} from '../committee/committee.ts'
 import {committeeRequirementsOn} from '../committee/committee-kind.ts'
 import {hasReducedQuorum} from '../room/sitting.ts'
@@ -38,7 +38,7 @@ export const invitationTemplate: DocumentTemplate = {
     const signerName = await findSeatHolderName(
       db,
       row.committeeId,
-      secretaryCapacities,
+      secretaryRolesByPreference,
       row.noticeSentOn ?? deps.clock.today(),
     )
     const {document, wording} = invitationBody(row)

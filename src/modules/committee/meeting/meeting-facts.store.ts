@@ -1,12 +1,12 @@
 // Batch queries for the facts about meetings that the compliance rules check.
 import {sql} from 'kysely'
-import {inBatches, type Reader, type RecordBatch, type RecordedEvent, readBatch} from '#core'
+import {inBatches, type Reader, type RecordBatchSelector, type RecordedEvent, readBatch} from '#core'
 
 /**
  * Lists meetings that were held, with their committee and minutes. A reconvened meeting also has the date of the
  * meeting that lacked a quorum.
  */
-export function listHeldMeetings(db: Reader, which: RecordBatch) {
+export function listHeldMeetings(db: Reader, which: RecordBatchSelector) {
   const query = db
     .selectFrom('meeting')
     .innerJoin('committee', 'committee.id', 'meeting.committeeId')

@@ -1,7 +1,7 @@
 import {type RecordTimeline, toHistoryViewModel} from '#services/history'
 import {lineMessagePath} from '#services/notifications'
 import {formatDay} from '#thai'
-import {buildStageProgress, callout, fact, type PageReader, type PageReaderWithActor, type Panel} from '#web'
+import {buildStageProgress, callout, fact, type PageReaderWithActor, type PageViewerContext, type Panel} from '#web'
 import {buildAgendaSections} from '../agenda/agenda.page.ts'
 import type {AgendaChangesNotice} from '../agenda/agenda-change.page.ts'
 import {agendaChangeMessage, changedAgendaItemPath} from '../agenda/agenda-change.ts'
@@ -40,7 +40,7 @@ const stageSequence = ['draft', 'called', 'open', 'ended', 'confirmed']
 function meetingStages(
   {state, noticeSentOn, heldOn}: Pick<MeetingTable, 'state' | 'noticeSentOn' | 'heldOn'>,
   minutes: MinutesTable | null,
-  {lang, t}: PageReader,
+  {lang, t}: PageViewerContext,
 ) {
   const days: Record<string, string | null | undefined> = {
     called: noticeSentOn,

@@ -4,7 +4,7 @@ import {pluckIds, readJson} from '#lib'
 import {bangkokDay, type Day} from '#thai'
 import {committeeRequirementsOn} from '../committee/committee-kind.ts'
 import {loadMinutesConfirmationDates} from '../from-paper/past-meeting.store.ts'
-import {electronicMeetingSafeguards, isActualEventTime, isMeetingFromPaper, meetingSubject} from './meeting.ts'
+import {electronicMeetingSafeguards, isMeetingFromPaper, meetingSubject, wasRecordedLiveAtMeeting} from './meeting.ts'
 import {
   findAffectedMeetingIds,
   type HeldMeeting,
@@ -13,7 +13,7 @@ import {
   loadPresentOrExcusedMembers,
 } from './meeting-facts.store.ts'
 import {findFormToFixMeetingBreach, minutesFormRuleId} from './resolving-forms.ts'
-import {meetingRuleTerms} from './shares.ts'
+import {meetingRuleFunctions} from './shares.ts'
 
 export const meetingFactDefinitions: Subject = {
   name: 'meeting',
@@ -73,7 +73,7 @@ export const meetingFactDefinitions: Subject = {
       label: {th: 'สิ่งที่ยังไม่ได้จัดให้มีในการประชุมผ่านสื่ออิเล็กทรอนิกส์', en: 'electronic controls that are missing'},
     },
   },
-  terms: meetingRuleTerms,
+  terms: meetingRuleFunctions,
 }
 
 /**
@@ -82,8 +82,8 @@ export const meetingFactDefinitions: Subject = {
  */
 const listMissingMinutesParts = (row: HeldMeeting): string[] => [
   ...(row.place === null && row.electronic === 0 ? ['place'] : []),
-  ...(isActualEventTime(row, row.openedAt) ? [] : ['start-time']),
-  ...(isActualEventTime(row, row.endedAt) ? [] : ['end-time']),
+  ...(wasRecordedLiveAtMeeting(row, row.openedAt) ? [] : ['start-time']),
+  ...(wasRecordedLiveAtMeeting(row, row.endedAt) ? [] : ['end-time']),
   ...(row.takenBy === null ? ['taken-by'] : []),
 ]
 

@@ -119,7 +119,7 @@ export const isInquiryCommittee = ({committeeKind}: {committeeKind: string}): bo
  * Whether a timestamp shows when something really happened at the meeting, so that the minutes may print it. It does
  * not if the secretary typed the entry on another day.
  */
-export const isActualEventTime = (
+export const wasRecordedLiveAtMeeting = (
   {hours, openedAt}: Pick<MeetingTable, 'hours' | 'openedAt'>,
   at: string | null,
 ): boolean => at !== null && hours !== 'typed-later' && bangkokDay(at) === bangkokDay(openedAt ?? at)

@@ -1,13 +1,13 @@
 // The columns by which the list of meetings can be sorted and counted.
 import type {Reader} from '#core'
 import type {ListSource} from '#services/lists'
-import type {PageReader} from '#web'
+import type {PageViewerContext} from '#web'
 import {type MeetingListRow, visibleMeetings} from './meeting.store.ts'
 import {meetingBadge, meetingPlaceLabel} from './meetings.page.ts'
 
 export const buildMeetingListSource = (
   db: Reader,
-  {ability, t}: PageReader,
+  {ability, t}: PageViewerContext,
   filter: {committeeId?: string; year?: number},
 ): ListSource<MeetingListRow> => ({
   columns: [

@@ -2,7 +2,7 @@
 
 import {can, type Deps, hasChangedFields, type Tx} from '#core'
 import {conflict, forbidden, invalid, invalidField, notFound, orNotFound, type Problem} from '#lib'
-import {archiveIssuedDocument, attachSignedOriginal, type OriginalInput} from '#services/documents'
+import {archiveIssuedDocument, attachSignedOriginal, type SignedOriginalScanInput} from '#services/documents'
 import {listAllAgendaItems, markItemsAnnounced} from '../agenda/agenda-item.store.ts'
 import {syncItemRecusals} from '../agenda/recusal-detection.ts'
 import {committeeRequirementsOn} from '../committee/committee-kind.ts'
@@ -39,7 +39,7 @@ export async function sendMeetingNotice(
   tx: Tx,
   deps: Deps,
   id: string,
-  input: MeetingNoticeInput & OriginalInput,
+  input: MeetingNoticeInput & SignedOriginalScanInput,
 ): Promise<void> {
   const row = await meetings.lockForUpdate(tx, id, 'edit', input.version)
   if (row.state !== 'draft') throw conflict('meeting.problem.calledAlready')
@@ -100,7 +100,7 @@ export async function postponeMeeting(
   tx: Tx,
   deps: Deps,
   id: string,
-  input: PostponementInput & OriginalInput,
+  input: PostponementInput & SignedOriginalScanInput,
 ): Promise<void> {
   const row = await meetings.lockForUpdate(tx, id, 'edit', input.version)
   if (row.state === 'draft') throw conflict('meeting.problem.notCalled')

@@ -1,10 +1,10 @@
 // Finds the form on which a user can fix an unmet compliance rule about a meeting or its minutes.
 import {can, type Reader} from '#core'
 import type {FormToFixBreach, FormToFixBreachContext} from '#core/rules'
-import {listConfirmingMeetings} from '../minutes/minutes.store.ts'
+import {listPossibleMinutesConfirmationMeetings} from '../minutes/minutes.store.ts'
 import {minutesCompletionPath, minutesPath, minutesSubject} from '../minutes/minutes.ts'
 import {proceedingsPath} from '../proceedings/proceedings.ts'
-import {isActualEventTime, isMeetingFromPaper, meetingPath} from './meeting.ts'
+import {isMeetingFromPaper, meetingPath, wasRecordedLiveAtMeeting} from './meeting.ts'
 import {type HeldMeeting, listHeldMeetings, loadPresentOrExcusedMembers} from './meeting-facts.store.ts'
 import {listSeatsOnDate} from './seat.store.ts'
 
@@ -14,7 +14,7 @@ async function completionForm(db: Reader, meeting: HeldMeeting, fact: string): P
   const {id, minutesState} = meeting
   if (fact === 'minutesCompletedOn') return minutesCompletionPath(id)
   if (minutesState === 'confirmed') return null
-  if (!isActualEventTime(meeting, meeting.endedAt)) return proceedingsPath(id)
+  if (!wasRecordedLiveAtMeeting(meeting, meeting.endedAt)) return proceedingsPath(id)
   if (minutesState === null) return minutesCompletionPath(id)
   const accounted = (await loadPresentOrExcusedMembers(db, [id])).get(id)
   const absent = (await listSeatsOnDate(db, meeting.committeeId, meeting.heldOn)).find(
@@ -32,7 +32,7 @@ async function confirmationForm(db: Reader, meeting: HeldMeeting): Promise<FormT
   if (minutesState === null) return minutesCompletionPath(id)
   if (minutesState === 'confirmed') return null
   if (minutesState !== 'sent') return `${minutesPath(id)}#page-actions`
-  return (await listConfirmingMeetings(db, meeting)).length > 0
+  return (await listPossibleMinutesConfirmationMeetings(db, meeting)).length > 0
     ? `${minutesPath(id)}/confirmation`
     : {waitsFor: 'meeting'}
 }

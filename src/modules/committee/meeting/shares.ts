@@ -1,9 +1,9 @@
 // Calculations that compliance rules about meetings and resolutions can use in their conditions, such as 'half of the
 // members'.
-import type {RuleTerm} from '#core/rules'
+import type {RuleFunctionDefinition} from '#core/rules'
 
 /** Calculates a fraction of a number of people, rounded up and at least one. For example, half of seven is four. */
-const shareOf: RuleTerm = {
+const shareOf: RuleFunctionDefinition = {
   gives: 'int',
   params: {
     of: {from: 'fact', type: 'int'},
@@ -13,10 +13,10 @@ const shareOf: RuleTerm = {
   compute: ({of, parts, outOf}) => Math.max(1, Math.ceil(((of as number) * (parts as number)) / (outOf as number))),
 }
 
-const countOf: RuleTerm = {
+const countOf: RuleFunctionDefinition = {
   gives: 'int',
   params: {of: {from: 'fact', type: 'list'}},
   compute: ({of}) => (of as readonly string[]).length,
 }
 
-export const meetingRuleTerms = {shareOf, countOf}
+export const meetingRuleFunctions = {shareOf, countOf}

@@ -1,12 +1,12 @@
 import type {Tx} from '#core'
-import {minutesEntity, minutesOfMeeting} from './minutes.store.ts'
+import {findMinutesOfMeeting, minutesEntity} from './minutes.store.ts'
 
 /**
  * Proposes today as the date on which the minutes were completed, after a missing part was added. The secretary can
  * state another date. The caller has locked the meeting.
  */
 export async function proposeMinutesCompletionDate(tx: Tx, meetingId: string): Promise<void> {
-  const minutes = await minutesOfMeeting(tx.db, meetingId)
+  const minutes = await findMinutesOfMeeting(tx.db, meetingId)
   if (minutes && minutes.completedOn !== tx.today)
     await minutesEntity.change(tx, minutes, {completedOn: tx.today}, 'edited')
 }

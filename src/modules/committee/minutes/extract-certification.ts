@@ -3,10 +3,10 @@
 import {can, type Reader} from '#core'
 import {type DocumentNote, signerNote} from '#services/documents'
 import {isSameName} from '#thai'
-import {type PageReader, withQuery} from '#web'
+import {type PageViewerContext, withQuery} from '#web'
 import {listAgendaItemParties} from '../agenda/agenda-item.store.ts'
 import {agendaItemPath, agendaItemSubject} from '../agenda/agenda-item.ts'
-import {findSeatHolderName, secretaryCapacities} from '../committee/chair.ts'
+import {findSeatHolderName, secretaryRolesByPreference} from '../committee/chair.ts'
 import {prependSpaceIfAbbreviated} from '../committee/committee.ts'
 import {isDisciplinaryPenaltyItem} from '../resolution/penalty.ts'
 import {hasUnfilledBlank} from '../resolution/resolution-wording.ts'
@@ -19,7 +19,7 @@ import {minutesExtractPath} from './minutes.paper.ts'
 type Extract = {item: AgendaItemTable; committeeName: string; resolution: string[]; partyId: string | undefined}
 
 /** Returns the case that an extract names, who certifies it, and notes on what prevents its certification. */
-export async function loadExtractCertification(db: Reader, extract: Extract, {ability, today, t}: PageReader) {
+export async function loadExtractCertification(db: Reader, extract: Extract, {ability, today, t}: PageViewerContext) {
   const {item, committeeName, resolution, partyId} = extract
   const parties = await listAgendaItemParties(db, [item.id])
   // The title of a disciplinary agenda item does not name the accused, so the name is taken from the people whom the
@@ -40,7 +40,7 @@ export async function loadExtractCertification(db: Reader, extract: Extract, {ab
         href: withQuery(minutesExtractPath(item), {party: id}),
       })),
   ]
-  const secretary = await findSeatHolderName(db, item.committeeId, secretaryCapacities, today)
+  const secretary = await findSeatHolderName(db, item.committeeId, secretaryRolesByPreference, today)
   const isConcerned = secretary !== null && parties.some(({name}) => isSameName(name, secretary))
   return {
     notes,

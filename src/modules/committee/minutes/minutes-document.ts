@@ -3,7 +3,7 @@
 import {createHash} from 'node:crypto'
 import {z} from 'zod'
 import {translator} from '#core'
-import {frozenJsonReader} from '#lib'
+import {createImmutableJsonReader} from '#lib'
 import {bangkokDateTime, formatDay, prefixWithLabel} from '#thai'
 import {agendaParts, parseNameLines} from '../agenda/agenda-item.ts'
 import {isRecusalActive} from '../agenda/recusal.ts'
@@ -11,7 +11,7 @@ import {formatWithheldItemsNote} from '../agenda/withheld-item.ts'
 import {groupResolutionTasks} from '../assignment/assignment.ts'
 import {prependSpaceIfAbbreviated} from '../committee/committee.ts'
 import {formatMeetingPlace} from '../meeting/agenda.paper.ts'
-import {isActualEventTime} from '../meeting/meeting.ts'
+import {wasRecordedLiveAtMeeting} from '../meeting/meeting.ts'
 import type {FullMeetingData} from '../meeting/meeting-file.ts'
 import {pickQuorumCounts} from '../meeting/now.page.ts'
 import type {Seat} from '../meeting/seat.store.ts'
@@ -24,11 +24,11 @@ import {
 } from '../resolution/resolution-wording.ts'
 import type {BallotTable} from '../resolution/tables.ts'
 import {
-  attendanceAt,
   attendanceDuringItem,
   calculateRoomQuorum,
   findPastItemPresider,
   findPresiderAtMeetingStart,
+  getAttendanceAtTime,
   listParticipants,
   type RoomAttendance,
   sortByDiscussionOrder,
@@ -55,7 +55,7 @@ const quorumText = (quorum: ReturnType<typeof calculateRoomQuorum>): string =>
 
 function firstPresider(file: FullMeetingData): string | null {
   const seat = findPresiderAtMeetingStart(file)
-  return seat && attendeeName(attendanceAt(file, file.row.openedAt ?? ''), seat)
+  return seat && attendeeName(getAttendanceAtTime(file, file.row.openedAt ?? ''), seat)
 }
 
 /**
@@ -86,7 +86,7 @@ function describeProceedings(file: FullMeetingData, guests: string | null) {
       .join(' – ')
     return note ? `${who} (${note})` : who
   }
-  const hour = (at: string | null) => (at && isActualEventTime(row, at) ? formatOfficialTime(at) : unrecorded)
+  const hour = (at: string | null) => (at && wasRecordedLiveAtMeeting(row, at) ? formatOfficialTime(at) : unrecorded)
   const taken = sortByDiscussionOrder(items)
   // If the items were entered on a later day, their timestamps do not show the order in which they were discussed.
   const isReordered =
@@ -98,7 +98,7 @@ function describeProceedings(file: FullMeetingData, guests: string | null) {
     begins: `เริ่มประชุมเวลา ${hour(row.openedAt)}`,
     course: [
       `ประธานในที่ประชุม: ${firstPresider(file) ?? unrecorded}`,
-      `เมื่อเริ่มประชุม ${quorumText(calculateRoomQuorum(attendanceAt(file, row.openedAt ?? '')))}`,
+      `เมื่อเริ่มประชุม ${quorumText(calculateRoomQuorum(getAttendanceAtTime(file, row.openedAt ?? '')))}`,
       ...(isReordered ? [`ที่ประชุมพิจารณาตามลำดับดังนี้: ${taken.map(({id}) => numbers.get(id)).join(', ')}`] : []),
     ],
     ends: `เลิกประชุมเวลา ${hour(row.endedAt)}`,
@@ -137,7 +137,7 @@ const minutesDocumentSchema = z.object({
 })
 export type MinutesDocument = z.infer<typeof minutesDocumentSchema>
 
-export const readMinutesDocument = frozenJsonReader('minutes document', minutesDocumentSchema)
+export const readMinutesDocument = createImmutableJsonReader('minutes document', minutesDocumentSchema)
 
 export type MinutesSourceRecords = {
   file: FullMeetingData

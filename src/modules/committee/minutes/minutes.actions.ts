@@ -12,13 +12,13 @@ import {isMeetingFromPaper} from '../meeting/meeting.ts'
 import {loadFullMeetingData} from '../meeting/meeting-file.ts'
 import {listSeatsOnDate} from '../meeting/seat.store.ts'
 import {deleteProceedingsDrafts} from '../proceedings/draft.store.ts'
-import {resolutionOfItem} from '../resolution/resolution.store.ts'
+import {findAgendaItemResolution} from '../resolution/resolution.store.ts'
 import {buildConflictRefusal} from '../room/room.actions.ts'
 import type {MeetingTable, MinutesTable} from '../tables.ts'
 import {
   listBallotsOfResolutions,
-  listConfirmingMeetings,
   listMinutesToConfirm,
+  listPossibleMinutesConfirmationMeetings,
   listTasksOfResolutions,
   listUnansweredMinutesRemarks,
   type MinutesComment,
@@ -257,7 +257,7 @@ export async function confirmMinutes(
   if (row.state !== 'sent') throw conflict('minutes.problem.notSent')
   if ((await listUnansweredMinutesRemarks(tx.db, row.id)).length > 0) throw conflict('minutes.problem.unanswered')
   await assertVotesMatchAttendance(tx, deps, meetingId)
-  const at = (await listConfirmingMeetings(tx.db, meeting)).find(({id}) => id === input.meetingId)
+  const at = (await listPossibleMinutesConfirmationMeetings(tx.db, meeting)).find(({id}) => id === input.meetingId)
   if (!at) throw invalidField('meetingId', 'form.choiceUnknown')
   const document = row.document ?? JSON.stringify(await buildFullMinutes(tx, deps, row))
   const documentHash = hashOfMinutes(document)
@@ -290,7 +290,7 @@ export async function confirmMinutesByResolution(
     const answer = answers.get(id)
     if (minutes && answer) await answerMinutesRemark(tx, minutes.meetingId, id, {answer, version})
   }
-  if (!minutes || (await resolutionOfItem(tx.db, tx.ability, itemId))?.carried !== 1) return null
+  if (!minutes || (await findAgendaItemResolution(tx.db, tx.ability, itemId))?.carried !== 1) return null
   if (corrected || minutes.state !== 'sent' || (await listUnansweredMinutesRemarks(tx.db, minutes.id)).length > 0)
     return 'open'
   if ((await findMismatchedVotes(deps, tx.db, minutes.meetingId)).numbers) return 'open'

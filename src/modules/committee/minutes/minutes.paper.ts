@@ -1,5 +1,5 @@
 import {type Deps, translator} from '#core'
-import {buildAuditHashMark} from '#services/documents'
+import {buildTrailSealMarginLine} from '#services/documents'
 import {formatDay} from '#thai'
 import {agendaItemPath} from '../agenda/agenda-item.ts'
 import type {AgendaItemTable, MinutesTable} from '../tables.ts'
@@ -13,7 +13,7 @@ import type {MinutesDocument} from './minutes-document.ts'
  */
 export async function loadMinutesAuditTrailSeal(deps: Deps, {id, state}: MinutesTable) {
   const confirmation = state === 'confirmed' && (await findLastConfirmationEvent(deps.db, id))
-  return confirmation ? buildAuditHashMark(deps, confirmation.id) : null
+  return confirmation ? buildTrailSealMarginLine(deps, confirmation.id) : null
 }
 
 /** Says in printed minutes whether a meeting has confirmed them. */

@@ -50,7 +50,7 @@ import {listMinutesItems, minutesPage} from './minutes.page.ts'
 import {buildMinutesExtractSheet, loadMinutesAuditTrailSeal, minutesConfirmationStatus} from './minutes.paper.ts'
 import {
   listBallotsOfResolutions,
-  listConfirmingMeetings,
+  listPossibleMinutesConfirmationMeetings,
   listTasksOfResolutions,
   listVisibleMinutesComments,
   visibleMinutes,
@@ -171,7 +171,7 @@ function minutesFormRoutes(router: Routes, deps: Deps): void {
     path: `${minutesRoute}/confirmation`,
     async load(ctx: Ctx) {
       const {meeting, minutes} = await editable(ctx)
-      return {meeting, minutes, later: await listConfirmingMeetings(deps.db, meeting)}
+      return {meeting, minutes, later: await listPossibleMinutesConfirmationMeetings(deps.db, meeting)}
     },
     requireOpen(record) {
       requireUnconfirmed(record)
@@ -233,7 +233,7 @@ async function showMinutes(ctx: Ctx, deps: Deps): Promise<void> {
   const record = await readMinutes(ctx, deps)
   const {caller, lang} = ctx.state
   const history = await loadTimeline(deps, caller, minutesSubject, record.minutes.id, lang)
-  const confirmable = (await listConfirmingMeetings(deps.db, record.meeting)).length > 0
+  const confirmable = (await listPossibleMinutesConfirmationMeetings(deps.db, record.meeting)).length > 0
   const next = (await findNextMeeting(deps.db, record.meeting)) ?? null
   const mismatched =
     record.minutes.state === 'confirmed' ? null : await findMismatchedVotes(deps, deps.db, record.meeting.id)

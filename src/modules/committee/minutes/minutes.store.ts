@@ -34,7 +34,7 @@ export const visibleMinutes = (db: Reader, ability: Ability, meetingId: string):
   minutesEntity.all(db, ability).where('meetingId', '=', meetingId).executeTakeFirst()
 
 /** Finds the minutes of a meeting, without a permission check. */
-export const minutesOfMeeting = (db: Reader, meetingId: string): Promise<MinutesTable | undefined> =>
+export const findMinutesOfMeeting = (db: Reader, meetingId: string): Promise<MinutesTable | undefined> =>
   db.selectFrom('minutes').selectAll().where('meetingId', '=', meetingId).executeTakeFirst()
 
 /**
@@ -194,7 +194,7 @@ export const listTasksOfResolutions = (db: Reader, resolutionIds: readonly strin
  * Lists the later meetings that could have confirmed this meeting's minutes. A meeting is left out if its item about
  * the minutes was voted down or is undecided.
  */
-export async function listConfirmingMeetings(db: Reader, {committeeId, heldOn, id}: MeetingTable) {
+export async function listPossibleMinutesConfirmationMeetings(db: Reader, {committeeId, heldOn, id}: MeetingTable) {
   const items = (await listMinutesConfirmationItems(db, committeeId)).filter(
     (it) => it.sourceId === id && it.state !== 'withdrawn',
   )

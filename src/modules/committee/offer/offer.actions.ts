@@ -4,7 +4,7 @@ import {conflict, invalid, invalidField, notFound, type Problem} from '#lib'
 import type {AgendaProposalKind} from '#services/agenda-offers'
 import type {Day} from '#thai'
 import {field, type Input, type VersionedInput} from '#web'
-import {requiredText, requiredTickedIds} from '#web/fields'
+import {requiredCheckboxIdsSchema, requiredText} from '#web/fields'
 import {lockMeetingAgenda, putOnAgenda} from '../agenda/agenda-item.actions.ts'
 import {agendaPartField} from '../agenda/agenda-item.fields.ts'
 import {findInterestConflictsByMatter} from '../agenda/recusal-detection.ts'
@@ -13,18 +13,18 @@ import type {MeetingTable} from '../tables.ts'
 import {
   agendaOffers,
   committeesOfProvince,
-  listOffersOfRecords,
+  listAgendaProposalsForRecords,
   listPendingAgendaOffers,
-  listUndecidedRecords,
+  listRecordsAwaitingCommitteeDecision,
   type OfferRow,
 } from './offer.store.ts'
 import {getAgendaProposalKinds, parseConcernedPeople} from './offer.ts'
 import {proposalSubject} from './proposal.ts'
-import type {OfferTable} from './tables.ts'
+import type {ProposedAgendaItemTable} from './tables.ts'
 
 export const offerFields = {
   subject: field.hidden(requiredText(60)),
-  ids: field.custom({kind: 'checkboxes'}, requiredTickedIds()),
+  ids: field.custom({kind: 'checkboxes'}, requiredCheckboxIdsSchema()),
   committeeId: field.reference({kind: 'radios', label: 'offer.field.committee'}),
   note: field.textarea(4000, {help: 'offer.field.noteHelp', optional: true}),
   withFiles: field.checkbox({help: 'offer.field.withFilesHelp', optional: true}),
@@ -43,12 +43,12 @@ type OfferCaller = Pick<Caller, 'ability' | 'actor'>
  * Lists the proposed agenda items that wait for this secretary. Items that concern the secretary or a relative are left
  * to another secretary.
  */
-export const listOffersForSecretary = async (
+export const listAgendaProposalsForSecretary = async (
   of: {db: Reader; today: Day},
   {ability, actor}: OfferCaller,
 ): Promise<OfferRow[]> => excludeOffersConcerningUser(of, actor, await listPendingAgendaOffers(of.db, ability))
 
-export async function excludeOffersConcerningUser<Row extends OfferTable>(
+export async function excludeOffersConcerningUser<Row extends ProposedAgendaItemTable>(
   of: {db: Reader; today: Day},
   actor: OfferCaller['actor'],
   rows: Row[],
@@ -90,12 +90,12 @@ export async function proposeRecordsToCommittee(tx: Tx, deps: Deps, input: Offer
   if (!committee) throw invalidField('committeeId', 'form.choiceRequired')
   // The lock serialises two users who propose the same record at the same time.
   await lockCommitteeRow(tx.db, committee.id)
-  const before = (await listOffersOfRecords(tx.db, subject, ids)).filter(
+  const before = (await listAgendaProposalsForRecords(tx.db, subject, ids)).filter(
     ({committeeId, state}) => committeeId === committee.id && state === 'waiting',
   )
   const pendingIds = new Set([
     ...before.map(({subjectId}) => subjectId),
-    ...(await listUndecidedRecords(tx.db, committee.id, ids)).map(({sourceId}) => sourceId),
+    ...(await listRecordsAwaitingCommitteeDecision(tx.db, committee.id, ids)).map(({sourceId}) => sourceId),
   ])
   const duplicates = offers.filter(({id}) => pendingIds.has(id))
   const problems: Problem[] = duplicates.map(({title}) => ({
@@ -132,7 +132,7 @@ export async function proposeRecordsToCommittee(tx: Tx, deps: Deps, input: Offer
  * already dealt with it
  */
 async function lockWaitingOffer(tx: Tx, id: string, version: number): Promise<OfferRow> {
-  const seen = (await listOffersForSecretary(tx, tx)).find((row) => row.id === id)
+  const seen = (await listAgendaProposalsForSecretary(tx, tx)).find((row) => row.id === id)
   const row = await agendaOffers.locked(tx, id, null)
   if (!can(tx.ability, 'place', 'AgendaOffer', row) || (row.state === 'waiting' && !seen)) throw notFound()
   if (!seen || row.version !== version) throw conflict('offer.problem.dealtWith')
@@ -152,7 +152,7 @@ export async function acceptAgendaOffer(tx: Tx, id: string, {meetingId, part, ve
 
 export async function addOfferToAgenda(
   tx: Tx,
-  offer: OfferTable,
+  offer: ProposedAgendaItemTable,
   meeting: MeetingTable,
   part: number,
 ): Promise<string> {
@@ -183,7 +183,12 @@ export async function rejectAgendaOffer(tx: Tx, id: string, {reason, version}: {
  * Withdraws a department's proposal for a committee's agenda, before the secretary has accepted or rejected it.
  * @throws Refusal not-found, conflict
  */
-export async function withdrawAgendaOffer(tx: Tx, deps: Deps, id: string, version: number): Promise<OfferTable> {
+export async function withdrawAgendaOffer(
+  tx: Tx,
+  deps: Deps,
+  id: string,
+  version: number,
+): Promise<ProposedAgendaItemTable> {
   const offer = await agendaOffers.locked(tx, id, null)
   const kind = requireAgendaProposalKind(deps, tx, offer.subject)
   const which = {ids: [offer.subjectId]}

@@ -7,15 +7,20 @@ import {agendaItemPath, agendaItemTones} from '../agenda/agenda-item.ts'
 import {committees} from '../committee/committee.store.ts'
 import {visibleMeeting} from '../meeting/meeting.store.ts'
 import {isInquiryCommittee, isMeetingOver, meetingSubject} from '../meeting/meeting.ts'
-import {citationPath} from '../register/register.ts'
+import {orderResolutionCitationPath} from '../register/register.ts'
 import {formatResolutionText} from '../resolution/resolution-wording.ts'
-import {listOffersForSecretary} from './offer.actions.ts'
-import {listAgendaItemsOfRecord, listOffersOfRecords, type OfferRow, type RecordAgendaItem} from './offer.store.ts'
-import {getAgendaProposalKinds, offerPath, offersPath, offerTones} from './offer.ts'
+import {listAgendaProposalsForSecretary} from './offer.actions.ts'
+import {
+  type AgendaItemOfRecord,
+  listAgendaItemsOfRecord,
+  listAgendaProposalsForRecords,
+  type OfferRow,
+} from './offer.store.ts'
+import {agendaOfferStatusTones, getAgendaProposalKinds, offerPath, offersPath} from './offer.ts'
 import {listUnseenProposalOutcomes} from './proposal.store.ts'
 import {proposalsPath} from './proposal.ts'
 
-export const offerPanels: PanelLoader = async (deps, caller, {subject, id}, lang) => {
+export const loadAgendaProposalPanels: PanelLoader = async (deps, caller, {subject, id}, lang) => {
   const {db} = deps
   const {ability} = caller
   const t = translator(lang)
@@ -26,7 +31,7 @@ export const offerPanels: PanelLoader = async (deps, caller, {subject, id}, lang
   const mayOffer = kind.may(ability) && (await kind.offers(deps, ability, {ids: [id]})).length > 0
   // A proposal that has been put on an agenda is left out here, and appears only as its agenda item. Otherwise it would
   // reveal an item that may be hidden from the user.
-  const offers = (await listOffersOfRecords(db, subject, [id])).filter(({state}) => state !== 'placed')
+  const offers = (await listAgendaProposalsForRecords(db, subject, [id])).filter(({state}) => state !== 'placed')
   if (items.length + offers.length === 0 && !mayOffer) return []
   const model = {
     items: items.map((item) => ({
@@ -34,7 +39,10 @@ export const offerPanels: PanelLoader = async (deps, caller, {subject, id}, lang
       minutes: kind.hearsMinutes ? describeMinutes(item, ability, t) : null,
     })),
     offers: offers.map((offer) => describeOffer(offer, mayOffer, t)),
-    cite: subject === 'Order' && (await findDraftOrderForResolution(db, ability, id)) ? citationPath(id) : null,
+    cite:
+      subject === 'Order' && (await findDraftOrderForResolution(db, ability, id))
+        ? orderResolutionCitationPath(id)
+        : null,
     make: mayOffer ? withQuery(`${offersPath}/new`, {subject, id}) : null,
   }
   return [{view: 'committee/offer/_panel', model}]
@@ -44,7 +52,7 @@ export const offerPanels: PanelLoader = async (deps, caller, {subject, id}, lang
  * Builds the panel's row for an agenda item. The text of a secret resolution is shown only to users who may read the
  * item.
  */
-function describeItem(item: RecordAgendaItem, ability: Ability, t: Translate) {
+function describeItem(item: AgendaItemOfRecord, ability: Ability, t: Translate) {
   const reads = can(ability, 'read', 'AgendaItem', item)
   const {committeeName: committee, number, year, heldOn, carried, decided} = item
   const outcome = carried === null ? null : carried === 1 ? 'carried' : 'lost'
@@ -62,7 +70,7 @@ function describeItem(item: RecordAgendaItem, ability: Ability, t: Translate) {
   }
 }
 
-function describeMinutes(item: RecordAgendaItem, ability: Ability, t: Translate) {
+function describeMinutes(item: AgendaItemOfRecord, ability: Ability, t: Translate) {
   const {minutesState: state, secrecy, background, discussion} = item
   if (state === null || state === 'draft' || item.state === 'withdrawn') return null
   if (secrecy !== 'open' && !can(ability, 'read', 'AgendaItem', item)) return null
@@ -83,7 +91,7 @@ function describeOffer(
   return {
     committee: committeeName,
     at: recordedAt,
-    badge: {tone: offerTones[state], label: t(`offer.state.${state}`)},
+    badge: {tone: agendaOfferStatusTones[state], label: t(`offer.state.${state}`)},
     reason: refusal,
     withdraw: mayOffer && state === 'waiting' ? confirmButton(withdrawal, t) : null,
   }
@@ -93,14 +101,14 @@ function describeOffer(
 async function waitingPanel({db, clock}: Deps, caller: Caller, meetingId: string, t: Translate): Promise<Panel[]> {
   const meeting = await visibleMeeting(db, caller.ability, meetingId)
   if (!meeting || isMeetingOver(meeting) || !can(caller.ability, 'edit', meetingSubject, meeting)) return []
-  const rows = await listOffersForSecretary({db, today: clock.today()}, caller)
+  const rows = await listAgendaProposalsForSecretary({db, today: clock.today()}, caller)
   const {length: count} = rows.filter(({committeeId}) => committeeId === meeting.committeeId)
   if (count === 0) return []
   return [{view: 'committee/offer/_waiting', model: {text: t('offer.waiting', {count}), href: offersPath}}]
 }
 
 export const loadPendingAgendaOfferTasks: ReadTasks = async ({db, clock}, caller) => {
-  const offers = await listOffersForSecretary({db, today: clock.today()}, caller)
+  const offers = await listAgendaProposalsForSecretary({db, today: clock.today()}, caller)
   const last = offers.toSorted((one, other) => (one.id < other.id ? -1 : 1)).at(-1)
   if (!last) return []
   const news = {latest: last.id, unlisted: last.secrecy !== 'open'}

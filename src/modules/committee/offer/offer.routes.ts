@@ -20,7 +20,7 @@ import {meetingsPath} from '../meeting/meeting.ts'
 import {formatMeetingName} from '../meeting/meeting-reading.ts'
 import {
   acceptAgendaOffer,
-  listOffersForSecretary,
+  listAgendaProposalsForSecretary,
   offerFields,
   offerPlacementFields,
   proposeRecordsToCommittee,
@@ -110,7 +110,7 @@ const maxMeetings = 50
 
 const keyOf = (name: string) => `offer.${name}`
 
-export function offerRoutes(router: Routes, deps: Deps): void {
+export function proposedAgendaItemRoutes(router: Routes, deps: Deps): void {
   listRoutes(router, deps, {path: offersPath, view: 'committee/offer/index', page: (ctx) => loadOffers(ctx, deps)})
   departmentForms(router, deps)
   secretaryForms(router, deps)
@@ -236,7 +236,7 @@ const recordPath = (deps: Deps, {subject, subjectId}: {subject: string; subjectI
  */
 function loadSecretaryOffers({state: {caller}}: Ctx, {db, clock}: Deps): Promise<OfferRow[]> {
   if (!canSome(caller.ability, 'edit', 'Committee')) throw notFound()
-  return listOffersForSecretary({db, today: clock.today()}, caller)
+  return listAgendaProposalsForSecretary({db, today: clock.today()}, caller)
 }
 
 async function loadOffers(ctx: Ctx, deps: Deps) {

@@ -1,6 +1,6 @@
 import {type Ability, cachedQuery, type Reader, type SqlCondition, visible, withEvents} from '#core'
 import {provinceOfUnit} from '#modules/personnel'
-import type {OfferTable} from './tables.ts'
+import type {ProposedAgendaItemTable} from './tables.ts'
 
 /**
  * Writes offers (proposed agenda items). Their events go into the history of the offered record, so that its readers
@@ -13,7 +13,10 @@ export const agendaOffers = withEvents('agendaOffer', {
   unlogged: 'all',
 })
 
-export const listNonSecretOffersOfSecretOrders = (db: Reader, orderIds: string[] | null): Promise<OfferTable[]> =>
+export const listNonSecretOffersOfSecretOrders = (
+  db: Reader,
+  orderIds: string[] | null,
+): Promise<ProposedAgendaItemTable[]> =>
   db
     .selectFrom('agendaOffer')
     .innerJoin('personnelOrder', 'personnelOrder.id', 'agendaOffer.subjectId')
@@ -30,7 +33,7 @@ const selectOffersWithCommittee = (db: Reader) =>
     .selectAll('agendaOffer')
     .select('committee.name as committeeName')
 
-export type OfferRow = OfferTable & {committeeName: string}
+export type OfferRow = ProposedAgendaItemTable & {committeeName: string}
 
 const waitingOffersQuery = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
   selectOffersWithCommittee(db).where('agendaOffer.state', '=', 'waiting').where(rows).orderBy('agendaOffer.id'),
@@ -41,7 +44,11 @@ export const listPendingAgendaOffers = (db: Reader, ability: Ability): Promise<O
   waitingOffersQuery(db, {rows: visible(ability, 'place', 'AgendaOffer', 'agendaOffer')})
 
 /** All offers of these records, the latest first. */
-export const listOffersOfRecords = (db: Reader, subject: string, subjectIds: readonly string[]): Promise<OfferRow[]> =>
+export const listAgendaProposalsForRecords = (
+  db: Reader,
+  subject: string,
+  subjectIds: readonly string[],
+): Promise<OfferRow[]> =>
   selectOffersWithCommittee(db)
     .where('agendaOffer.subject', '=', subject)
     .where('agendaOffer.subjectId', 'in', ['', ...subjectIds])
@@ -69,7 +76,7 @@ export const listAgendaItemsOfRecord = (db: Reader, ability: Ability, subject: s
     .orderBy('agendaItem.id', 'desc')
     .execute()
 
-export type RecordAgendaItem = Awaited<ReturnType<typeof listAgendaItemsOfRecord>>[number]
+export type AgendaItemOfRecord = Awaited<ReturnType<typeof listAgendaItemsOfRecord>>[number]
 
 /** The open committees of a unit's province, to which its records can be offered. */
 export const committeesOfProvince = async (db: Reader, unitId: string) =>
@@ -84,7 +91,7 @@ export const committeesOfProvince = async (db: Reader, unitId: string) =>
     .execute()
 
 /** The records among these that are on an agenda of the committee and still undecided. */
-export const listUndecidedRecords = (db: Reader, committeeId: string, subjectIds: readonly string[]) =>
+export const listRecordsAwaitingCommitteeDecision = (db: Reader, committeeId: string, subjectIds: readonly string[]) =>
   db
     .selectFrom('agendaItem')
     .select('sourceId')

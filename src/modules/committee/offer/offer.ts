@@ -4,19 +4,19 @@ import type {Module} from '#core'
 import {readJson} from '#lib'
 import type {AffectedPerson, AgendaProposalKind} from '#services/agenda-offers'
 import {meetingsPath} from '../meeting/meeting.ts'
-import type {OfferState, OfferTable} from './tables.ts'
+import type {OfferState, ProposedAgendaItemTable} from './tables.ts'
 
 export const offersPath = `${meetingsPath}/offers`
 export const offerPath = (id: string): string => `${offersPath}/${id}`
 
-export const offerTones = {
+export const agendaOfferStatusTones = {
   waiting: 'attention',
   placed: 'info',
   refused: 'neutral',
   withdrawn: 'neutral',
 } as const satisfies Record<OfferState, string>
 
-export const parseConcernedPeople = ({concerned}: Pick<OfferTable, 'concerned'>): AffectedPerson[] =>
+export const parseConcernedPeople = ({concerned}: Pick<ProposedAgendaItemTable, 'concerned'>): AffectedPerson[] =>
   readJson(concerned)
 
 /** The kinds of record that can be put before a committee, by the name of their subject. */

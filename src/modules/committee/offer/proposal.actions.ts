@@ -4,14 +4,14 @@ import {findOfficialsByName, provinceOfUnit, splitNameAndPositionNumber} from '#
 import type {AffectedPerson} from '#services/agenda-offers'
 import type {Day} from '#thai'
 import {parseNameLines} from '../agenda/agenda-item.ts'
-import {type ActingMembers, findActingMembers, resolveActingMember} from '../committee/acting-member.ts'
+import {findActingMembers, type MembersUserMayRepresent, resolveRepresentedMember} from '../committee/acting-member.ts'
 import {committees} from '../committee/committee.store.ts'
 import {listSeatsOnDate} from '../meeting/seat.store.ts'
 import type {CommitteeTable} from '../tables.ts'
-import {listOffersForSecretary} from './offer.actions.ts'
+import {listAgendaProposalsForSecretary} from './offer.actions.ts'
 import {agendaOffers} from './offer.store.ts'
 import {proposalSubject} from './proposal.ts'
-import type {OfferTable} from './tables.ts'
+import type {ProposedAgendaItemTable} from './tables.ts'
 
 type ProposalCaller = Pick<Caller, 'ability' | 'actor'>
 
@@ -19,10 +19,10 @@ export const findEligibleProposers = async (
   {db, today}: {db: Reader; today: Day},
   {ability, actor}: ProposalCaller,
   committee: CommitteeTable,
-): Promise<ActingMembers | null> =>
+): Promise<MembersUserMayRepresent | null> =>
   findActingMembers(await listSeatsOnDate(db, committee.id, today), actor, can(ability, 'edit', 'Committee', committee))
 
-export const isProposer = ({accountId}: OfferTable, {actor}: ProposalCaller): boolean =>
+export const isProposer = ({accountId}: ProposedAgendaItemTable, {actor}: ProposalCaller): boolean =>
   accountId !== null && accountId === actor.accountId
 
 /**
@@ -38,7 +38,7 @@ async function matchNamesToOfficials(tx: Tx, unitId: string, text: string | null
   })
 }
 
-type NewProposal = Pick<OfferTable, 'title' | 'background' | 'proposal' | 'proposedOn'> & {
+type NewProposal = Pick<ProposedAgendaItemTable, 'title' | 'background' | 'proposal' | 'proposedOn'> & {
   memberId: string | null
   parties: string | null
   secret: boolean
@@ -51,7 +51,7 @@ type NewProposal = Pick<OfferTable, 'title' | 'background' | 'proposal' | 'propo
  */
 export async function proposeAgendaItem(tx: Tx, committeeId: string, input: NewProposal): Promise<string> {
   const committee = await committees.lockForUpdate(tx, committeeId, 'read', null)
-  const {name, accountId} = resolveActingMember(await findEligibleProposers(tx, tx, committee), input.memberId)
+  const {name, accountId} = resolveRepresentedMember(await findEligibleProposers(tx, tx, committee), input.memberId)
   if (committee.closedOn !== null) throw conflict('committee.problem.isClosed')
   const id = newId()
   const offer = {
@@ -81,7 +81,8 @@ const lockedProposal = (tx: Tx, committeeId: string, id: string) =>
  */
 export async function withdrawMemberProposal(tx: Tx, committeeId: string, id: string): Promise<void> {
   const offer = await lockedProposal(tx, committeeId, id)
-  if (!isProposer(offer, tx) && !(await listOffersForSecretary(tx, tx)).some((each) => each.id === id)) throw notFound()
+  if (!isProposer(offer, tx) && !(await listAgendaProposalsForSecretary(tx, tx)).some((each) => each.id === id))
+    throw notFound()
   if (offer.state !== 'waiting') throw conflict('offer.problem.dealtWith')
   await agendaOffers.change(tx, offer, {state: 'withdrawn'}, 'withdrawn', {subject: proposalSubject})
 }

@@ -30,7 +30,7 @@ import {formatMeetingName} from '../meeting/meeting-reading.ts'
 import {agendaItemBadge} from '../meeting/now.page.ts'
 import type {CommitteeTable} from '../tables.ts'
 import {excludeOffersConcerningUser} from './offer.actions.ts'
-import {offerPath, offerTones} from './offer.ts'
+import {agendaOfferStatusTones, offerPath} from './offer.ts'
 import {
   acknowledgeProposalOutcome,
   findEligibleProposers,
@@ -40,13 +40,13 @@ import {
 } from './proposal.actions.ts'
 import {listMemberProposals} from './proposal.store.ts'
 import {proposalsPath} from './proposal.ts'
-import type {OfferTable} from './tables.ts'
+import type {ProposedAgendaItemTable} from './tables.ts'
 
 /**
  * Describes the agenda item that resulted from a member's proposal. If the item was deferred to later meetings, the
  * latest item is described. Returns null if there is no item that the user may see.
  */
-async function describeCurrentItem(db: Reader, {itemId}: OfferTable, {ability, t}: PageReaderWithActor) {
+async function describeCurrentItem(db: Reader, {itemId}: ProposedAgendaItemTable, {ability, t}: PageReaderWithActor) {
   if (itemId === null) return null
   const item = await agendaItems.one(db, ability, (await listLaterCarriedItems(db, itemId)).at(-1)?.id ?? itemId)
   const meeting = item && (await visibleMeeting(db, ability, item.meetingId))
@@ -93,7 +93,7 @@ async function proposalsPage(db: Reader, committee: CommitteeTable, reader: Page
       background: offer.background,
       proposal: offer.proposal,
       state,
-      badge: {tone: offerTones[state], label: t(`offer.state.${state}`)},
+      badge: {tone: agendaOfferStatusTones[state], label: t(`offer.state.${state}`)},
       reason: offer.refusal,
       item,
       hidden: state === 'placed' && !item,

@@ -1,6 +1,6 @@
 import {cachedQuery, canSome, type Reader, type RecordKind, visible} from '#core'
 import {proposalSubject} from './proposal.ts'
-import type {OfferTable} from './tables.ts'
+import type {ProposedAgendaItemTable} from './tables.ts'
 
 /**
  * The record type of a member's proposal. Only the proposer can read its events, because a secretary whom the proposal
@@ -18,7 +18,7 @@ export const memberProposalRecord: RecordKind = {
 }
 
 /** Lists all members' proposals to a committee, latest first. */
-export const listMemberProposals = (db: Reader, committeeId: string): Promise<OfferTable[]> =>
+export const listMemberProposals = (db: Reader, committeeId: string): Promise<ProposedAgendaItemTable[]> =>
   db
     .selectFrom('agendaOffer')
     .selectAll()

@@ -14,10 +14,13 @@ import {listSeatsOnDate} from '../meeting/seat.store.ts'
 import {addOfferToAgenda} from './offer.actions.ts'
 import {agendaOffers} from './offer.store.ts'
 import {parseConcernedPeople} from './offer.ts'
-import {listScheduledMeetings, type OfferedMatter} from './source.store.ts'
-import type {OfferTable} from './tables.ts'
+import {listScheduledMeetings, type MatterProposedForAgenda} from './source.store.ts'
+import type {ProposedAgendaItemTable} from './tables.ts'
 
-type SecretMatterInput = Pick<OfferTable, 'subject' | 'subjectId' | 'kind' | 'title' | 'background' | 'proposal'>
+type SecretMatterInput = Pick<
+  ProposedAgendaItemTable,
+  'subject' | 'subjectId' | 'kind' | 'title' | 'background' | 'proposal'
+>
 
 export async function proposeSecretAgendaItem(
   tx: Tx,
@@ -33,7 +36,7 @@ export async function proposeSecretAgendaItem(
  * secretary. `out` is the time at which the person's current recusal was recorded, if there is one. `back` lists the
  * recording times of earlier recusals that have since been lifted.
  */
-export type MatterRecipient = RecusablePerson & {keeps: boolean; out: string | null; back: string[]}
+export type CommitteePersonWithCaseAccess = RecusablePerson & {keeps: boolean; out: string | null; back: string[]}
 
 /**
  * Lists everyone who could see the matter: the secretaries, the current members, and the members on the dates of its
@@ -41,13 +44,13 @@ export type MatterRecipient = RecusablePerson & {keeps: boolean; out: string | n
  */
 export async function listMatterRecipients(
   {db, today}: {db: Reader; today: Day},
-  {offer, items}: OfferedMatter,
-): Promise<MatterRecipient[]> {
+  {offer, items}: MatterProposedForAgenda,
+): Promise<CommitteePersonWithCaseAccess[]> {
   const days = [...new Set([today, ...items.map(({heldOn}) => heldOn)])]
   const seats = (await Promise.all(days.map((day) => listSeatsOnDate(db, offer.committeeId, day)))).flat()
   const recusals = await listItemRecusals(db, [items.at(-1)?.id ?? ''])
   const members = new Map(seats.map((seat) => [`${seat.id} ${seat.name}`, seat])).values()
-  const reached = (person: RecusablePerson, isKeeper: boolean): MatterRecipient => {
+  const reached = (person: RecusablePerson, isKeeper: boolean): CommitteePersonWithCaseAccess => {
     const own = recusals.filter(({personId}) => [person.officialId, person.accountId, person.id].includes(personId))
     const back = own.filter(({liftedAt}) => liftedAt !== null).map(({recordedAt}) => recordedAt)
     return {...person, keeps: isKeeper, out: own.find(isRecusalActive)?.recordedAt ?? null, back}
@@ -56,7 +59,8 @@ export async function listMatterRecipients(
   return [...[...members].map((seat) => reached(seat, false)), ...secretaries.map((each) => reached(each, true))]
 }
 
-const undecidedItems = ({items}: OfferedMatter) => items.filter(({state}) => state === 'waiting' || state === 'open')
+const undecidedItems = ({items}: MatterProposedForAgenda) =>
+  items.filter(({state}) => state === 'waiting' || state === 'open')
 
 function mergeNewParties(known: readonly AffectedPerson[], people: readonly AffectedPerson[]): AffectedPerson[] | null {
   const all = known.map(({officialId, name}) => ({officialId, name}))
@@ -69,7 +73,7 @@ function mergeNewParties(known: readonly AffectedPerson[], people: readonly Affe
 /** Adds people as parties to an undecided matter, so that they and their relatives are recused. */
 export async function addMatterParties(
   tx: Tx,
-  matter: OfferedMatter,
+  matter: MatterProposedForAgenda,
   people: readonly AffectedPerson[],
 ): Promise<void> {
   const {offer} = matter
@@ -86,7 +90,7 @@ export async function addMatterParties(
 }
 
 /** Makes an offer and its agenda items secret, which encrypts their attachments. */
-export async function makeMatterSecret(tx: Tx, {offer, items: placed, strays}: OfferedMatter): Promise<void> {
+export async function makeMatterSecret(tx: Tx, {offer, items: placed, strays}: MatterProposedForAgenda): Promise<void> {
   if (offer.secrecy === 'open')
     await agendaOffers.change(tx, offer, {secrecy: 'secret'}, 'made-secret', {subject: offer.subject})
   for (const {id} of [...placed, ...strays]) {
@@ -96,7 +100,7 @@ export async function makeMatterSecret(tx: Tx, {offer, items: placed, strays}: O
 }
 
 /** Withdraws a matter that no longer needs a decision, from the secretary's queue or from the agenda. */
-export async function withdrawOfferedMatter(tx: Tx, matter: OfferedMatter): Promise<void> {
+export async function withdrawOfferedMatter(tx: Tx, matter: MatterProposedForAgenda): Promise<void> {
   const {offer} = matter
   if (offer.state === 'waiting')
     await agendaOffers.change(tx, offer, {state: 'withdrawn'}, 'withdrawn', {subject: offer.subject})
@@ -109,7 +113,7 @@ export async function withdrawOfferedMatter(tx: Tx, matter: OfferedMatter): Prom
  * The chair then manages the item.
  * @throws Refusal conflict, invalid
  */
-export async function placeOfferWithoutSecretary(tx: Tx, offerId: string, meetingId: string): Promise<void> {
+export async function addToAgendaBypassingSecretary(tx: Tx, offerId: string, meetingId: string): Promise<void> {
   const offer = await agendaOffers.locked(tx, offerId, null)
   if (offer.state !== 'waiting') throw conflict('offer.problem.dealtWith')
   const ahead = await listScheduledMeetings(tx.db, offer.committeeId, tx.today)

@@ -43,7 +43,7 @@ export async function listOfferedMatters(db: Reader, subject: string, ids: reado
   })
 }
 
-export type OfferedMatter = Awaited<ReturnType<typeof listOfferedMatters>>[number]
+export type MatterProposedForAgenda = Awaited<ReturnType<typeof listOfferedMatters>>[number]
 
 /** Finds an agenda item that the user may read, but only from the invitation until the end of its meeting. */
 export const findItemOfPendingMeeting = (db: Reader, ability: Ability, subject: string, id: string, today: Day) =>
@@ -57,7 +57,7 @@ export const findItemOfPendingMeeting = (db: Reader, ability: Ability, subject: 
     .executeTakeFirst()
 
 /** Finds a province's open committee of the given type. If there are several, returns the oldest. */
-export const committeeOfProvince = (db: Reader, provinceId: string, kind: string) =>
+export const findProvinceCommitteeByKind = (db: Reader, provinceId: string, kind: string) =>
   db
     .selectFrom('committee')
     .innerJoin('unit', 'unit.id', 'committee.unitId')

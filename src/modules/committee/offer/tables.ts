@@ -4,7 +4,7 @@ import type {CommitteeRecordedColumns} from '../tables.ts'
 
 declare module '#core' {
   interface Database {
-    agendaOffer: OfferTable
+    agendaOffer: ProposedAgendaItemTable
   }
 }
 
@@ -14,7 +14,7 @@ export type OfferState = 'waiting' | 'placed' | 'refused' | 'withdrawn'
  * Another department's record that is proposed for a committee's agenda, summarised for the members. `concerned` is a
  * JSON list of `AffectedPerson`. `refusal` is the secretary's reason for rejecting it.
  */
-export type OfferTable = CommitteeRecordedColumns & {
+export type ProposedAgendaItemTable = CommitteeRecordedColumns & {
   id: string
   committeeId: string
   unitId: string

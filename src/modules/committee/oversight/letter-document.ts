@@ -6,7 +6,7 @@ import {
   listDocumentEditions,
   loadDocumentEdition,
   loadLastEditionModel,
-  readArchivedModel,
+  parseArchivedDocumentViewModel,
 } from '#services/documents'
 import {type LetterDocument, letterDocumentKind} from './letter.ts'
 
@@ -23,7 +23,7 @@ async function findSignerChanges(db: Reader, letterId: string): Promise<string |
 }
 
 /** Returns a sent letter with the addressee and signer's changes from its archived document. */
-export async function withLetterDocument<Letter extends {id: string}>(
+export async function addArchivedLetterDetails<Letter extends {id: string}>(
   db: Reader,
   letter: Letter,
 ): Promise<Letter & LetterDocument> {
@@ -33,7 +33,7 @@ export async function withLetterDocument<Letter extends {id: string}>(
 
 export async function withLetterDocuments<Letter extends {id: string}>(db: Reader, letters: readonly Letter[]) {
   const result: (Letter & LetterDocument)[] = []
-  for (const letter of letters) result.push(await withLetterDocument(db, letter))
+  for (const letter of letters) result.push(await addArchivedLetterDetails(db, letter))
   return result
 }
 
@@ -42,8 +42,11 @@ export async function wasReaddressed(db: Reader, letterId: string): Promise<bool
   const addressees = new Set<string>()
   for (const {edition} of await listDocumentEditions(db, letterDocumentKind, letterId))
     addressees.add(
-      (readArchivedModel((await loadDocumentEdition(db, letterDocumentKind, letterId, edition)).model) as {to: string})
-        .to,
+      (
+        parseArchivedDocumentViewModel(
+          (await loadDocumentEdition(db, letterDocumentKind, letterId, edition)).model,
+        ) as {to: string}
+      ).to,
     )
   return addressees.size > 1
 }

@@ -6,13 +6,13 @@ import {
   attachSignedOriginal,
   listDocumentEditions,
   loadDocumentEdition,
-  type OriginalInput,
+  type SignedOriginalScanInput,
 } from '#services/documents'
 import {removeAnswerFiles, updateAnswerFiles} from '../assignment/assignment.actions.ts'
 import {oversightLetterSubject} from '../assignment/assignment.ts'
 import {oversightLetterTemplate} from './letter.paper.ts'
 import {listLettersAndDrafts, oversightLetters} from './letter.store.ts'
-import {draftLetterNumber, isDraftLetter} from './letter.ts'
+import {isDraftLetter, unsignedLetterNumberPlaceholder} from './letter.ts'
 import {lockEditableProject} from './oversight.actions.ts'
 import type {OversightAnswerInput, OversightLetterInput} from './oversight.fields.ts'
 import {listOversightVisits} from './oversight.store.ts'
@@ -38,7 +38,7 @@ async function archiveLetter(
   tx: Tx,
   deps: Deps,
   {id, projectId, unitId}: LetterRef & {unitId: string},
-  {on, afterwards, ...original}: OriginalInput & {on: string; afterwards: boolean},
+  {on, afterwards, ...original}: SignedOriginalScanInput & {on: string; afterwards: boolean},
 ): Promise<void> {
   await archiveIssuedDocument(tx, deps, oversightLetterTemplate, id, {on, afterwards})
   const record = {subject: projectSubject, subjectId: projectId, unitId}
@@ -55,7 +55,7 @@ export async function recordOversightLetter(
   deps: Deps,
   projectId: string,
   visitId: string | null,
-  {scan, signerChanges, ...input}: OversightLetterInput & OriginalInput,
+  {scan, signerChanges, ...input}: OversightLetterInput & SignedOriginalScanInput,
 ): Promise<string> {
   const {unitId} = await lockEditableProject(tx, projectId)
   if (visitId !== null) {
@@ -66,7 +66,14 @@ export async function recordOversightLetter(
   }
   const owner = await findAnsweringUnit(tx, unitId, input)
   const {letter, sentOn} = input
-  const row = {...input, ...owner, projectId, visitId, letter: letter ?? draftLetterNumber, sentOn: sentOn ?? tx.today}
+  const row = {
+    ...input,
+    ...owner,
+    projectId,
+    visitId,
+    letter: letter ?? unsignedLetterNumberPlaceholder,
+    sentOn: sentOn ?? tx.today,
+  }
   const id = await oversightLetters.add(tx, row, letter ? sentEvent(visitId) : 'letter-drafted', {unitId})
   if (letter)
     await archiveLetter(tx, deps, {id, projectId, unitId}, {on: row.sentOn, afterwards: true, scan, signerChanges})
@@ -89,7 +96,7 @@ export async function changeOversightLetter(
   tx: Tx,
   deps: Deps,
   which: LetterRef,
-  {version, scan, signerChanges, ...input}: OversightLetterInput & OriginalInput & {version: number},
+  {version, scan, signerChanges, ...input}: OversightLetterInput & SignedOriginalScanInput & {version: number},
 ): Promise<void> {
   const {unitId, row} = await lockEditableLetter(tx, which.projectId, which.id, version)
   const sentOn = input.sentOn ?? row.sentOn

@@ -4,14 +4,14 @@ import {
   buildDraftLinksNotice,
   findLastEditionNumber,
   listDuplicateRegistryNumberQuestions,
-  type OriginalInput,
   originalFields,
+  type SignedOriginalScanInput,
   showIssuedDocument,
 } from '#services/documents'
 import {listFileViews} from '#services/files'
 import {buildScanOptions} from '#services/from-paper'
 import type {Day} from '#thai'
-import {type Ctx, idParam, loadEntry, type Routes, withdrawalForm} from '#web'
+import {type Ctx, createChildEntryLoader, idParam, type Routes, withdrawalForm} from '#web'
 import {buildFieldError} from '#web/fields'
 import {findOwnAssignedLetter} from '../assignment/assignment.store.ts'
 import {assignedLetterPath, oversightLetterSubject} from '../assignment/assignment.ts'
@@ -95,7 +95,7 @@ export function oversightLetterRoutes(router: Routes, deps: Deps): void {
     if (!canReadLetterAnswers(ctx.state.caller.ability, project.id)) throw notFound()
     return project
   }
-  const sentLetter = loadEntry(deps, editable, (db, id) => listSentOversightLetters(db, [id]), 'letter')
+  const sentLetter = createChildEntryLoader(deps, editable, (db, id) => listSentOversightLetters(db, [id]), 'letter')
   form('answer', {
     path: `${projectRoute}/letters/:letter/answer`,
     load: sentLetter,
@@ -123,7 +123,7 @@ const isSent = (letter: OversightLetterTable | null): boolean => letter !== null
 
 /** A signed letter needs both number and date, and a sent letter cannot become a draft again. */
 function checkNumberAndDate(
-  {letter, scan, signerChanges}: Partial<OversightLetterInput> & OriginalInput,
+  {letter, scan, signerChanges}: Partial<OversightLetterInput> & SignedOriginalScanInput,
   sentOn: Day | null | undefined,
   wasSent: boolean,
 ) {

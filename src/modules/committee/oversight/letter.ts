@@ -6,9 +6,10 @@ import type {OversightLetterTable, OversightVisitTable} from './tables.ts'
 export const oversightAddressees = ['governor', 'agency'] as const
 
 /** The number of a letter that is not signed yet. Every query of sent letters must exclude it. */
-export const draftLetterNumber = ''
+export const unsignedLetterNumberPlaceholder = ''
 
-export const isDraftLetter = ({letter}: Pick<OversightLetterTable, 'letter'>): boolean => letter === draftLetterNumber
+export const isDraftLetter = ({letter}: Pick<OversightLetterTable, 'letter'>): boolean =>
+  letter === unsignedLetterNumberPlaceholder
 
 export const oversightLetterPath = ({id, projectId}: Pick<OversightLetterTable, 'id' | 'projectId'>): string =>
   `${projectPath(projectId)}/letters/${id}`

@@ -2,7 +2,7 @@
 
 import type {Problem} from '#lib'
 import type {Day} from '#thai'
-import {field, type Input, plainOptions, type VersionedInput} from '#web'
+import {field, type Input, toUntranslatedOptions, type VersionedInput} from '#web'
 import {buildFieldError, choice, multipleChoiceSchema} from '#web/fields'
 import {answerFileFields} from '../assignment/assignment.fields.ts'
 import {oversightAddressees} from './letter.ts'
@@ -20,16 +20,16 @@ export type ProjectInput = Input<typeof projectFields>
 
 /** The checkboxes for the members who went on a visit. The values are the members' names. */
 export const buildVisitingMembersField = (names: readonly string[]) =>
-  field.custom({kind: 'checkboxes', options: plainOptions(names), optional: true}, multipleChoiceSchema(names))
+  field.custom({kind: 'checkboxes', options: toUntranslatedOptions(names), optional: true}, multipleChoiceSchema(names))
 
-export const visitFields = {
+export const oversightVisitFields = {
   visitedOn: field.actDay(),
   members: buildVisitingMembersField([]),
   others: field.textarea(4000, {help: 'oversight.field.othersHelp', optional: true, rows: 2}),
   observations: field.textarea(20_000, {help: 'oversight.field.observationsHelp', rows: 8}),
   found: field.radios(visitFindingKinds, 'oversight.found'),
 }
-export type VisitInput = Input<typeof visitFields>
+export type VisitInput = Input<typeof oversightVisitFields>
 
 export const validateOversightVisit = ({visitedOn, members, others}: Partial<VisitInput>, today: Day): Problem[] => [
   ...(visitedOn && visitedOn > today ? [buildFieldError('visitedOn', 'oversight.problem.notYet')] : []),

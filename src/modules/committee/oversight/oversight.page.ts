@@ -1,7 +1,7 @@
 import {can, type Deps, type Translate} from '#core'
 import {type FileView, listFileViewsByRecord} from '#services/files'
 import type {RecordTimeline} from '#services/history'
-import {confirmButton, fact, type PageReader, type PageReaderWithActor, pageHead} from '#web'
+import {confirmButton, fact, type PageReaderWithActor, type PageViewerContext, pageHead} from '#web'
 import {committeeCrumbs} from '../committee/committee.ts'
 import type {CommitteeTable} from '../tables.ts'
 import {buildDraftLetterView, buildOversightLetterView, describeReportingDuty} from './letter.page.ts'
@@ -19,11 +19,13 @@ import {canWithdrawVisitRemark} from './remark.actions.ts'
 import type {OversightLetterTable, OversightProjectTable, OversightVisitTable} from './tables.ts'
 
 /** Whether the user may edit the committee's oversight records. */
-export const mayEditOversight = ({id, unitId}: CommitteeTable, {ability}: Pick<PageReader, 'ability'>): boolean =>
-  can(ability, 'edit', projectSubject, {committeeId: id, unitId})
+export const mayEditOversight = (
+  {id, unitId}: CommitteeTable,
+  {ability}: Pick<PageViewerContext, 'ability'>,
+): boolean => can(ability, 'edit', projectSubject, {committeeId: id, unitId})
 
 /** Whether the committee is still open and the user may edit its oversight records. */
-const canEditOversightNow = (committee: CommitteeTable, reader: PageReader): boolean =>
+const canEditOversightNow = (committee: CommitteeTable, reader: PageViewerContext): boolean =>
   committee.closedOn === null && mayEditOversight(committee, reader)
 
 export type OversightPlan = {
@@ -37,7 +39,10 @@ export type OversightPlan = {
 }
 
 /** Builds `/committees/:id/oversight`, the list of projects in a fiscal year's oversight plan. */
-export function planPage({committee, year, years, projects, visits, letters}: OversightPlan, reader: PageReader) {
+export function planPage(
+  {committee, year, years, projects, visits, letters}: OversightPlan,
+  reader: PageViewerContext,
+) {
   const {t} = reader
   const path = oversightPlanPath(committee.id)
   const add = canEditOversightNow(committee, reader) ? `${path}/new?year=${year}` : null
@@ -131,7 +136,7 @@ const pictureRemoval = (visit: string, id: string, name: string, t: Translate) =
   )
 
 /** Builds `/oversight/:id`, the page of a project with its visits and letters. */
-export function projectPage(read: ProjectPageData, reader: PageReader) {
+export function projectPage(read: ProjectPageData, reader: PageViewerContext) {
   const {committee, project, visits, letters, drafts, pictures, history} = read
   const {t} = reader
   const path = projectPath(project.id)

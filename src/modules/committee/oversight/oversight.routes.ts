@@ -14,7 +14,7 @@ import {
   formGroup,
   getPageReader,
   idParam,
-  loadEarlierWorkCard,
+  loadPriorYearBacklogCard,
   type Routes,
   show,
   withdrawalForm,
@@ -40,7 +40,12 @@ import {
   removeOversightVisit,
   removeVisitPicture,
 } from './oversight.actions.ts'
-import {buildVisitingMembersField, projectFields, validateOversightVisit, visitFields} from './oversight.fields.ts'
+import {
+  buildVisitingMembersField,
+  oversightVisitFields,
+  projectFields,
+  validateOversightVisit,
+} from './oversight.fields.ts'
 import {
   listUnfinishedProjects,
   loadVisitRemarkViews,
@@ -123,7 +128,7 @@ export function oversightRoutes(router: Routes, deps: Deps): void {
       path,
       postTo,
       load: (ctx) => loadVisitFormData(ctx, deps),
-      fields: {...visitFields, pictures: field.files({accept: buildAcceptAttribute()})},
+      fields: {...oversightVisitFields, pictures: field.files({accept: buildAcceptAttribute()})},
       adapt: ({members}) => ({members: buildVisitingMembersField(members)}),
       widgets: ({members}) => (members.length > 0 ? {} : {members: null}),
       values({visit, members}) {
@@ -196,7 +201,7 @@ async function loadPlan(ctx: Ctx, deps: Deps) {
     letters: await listSentOversightLetters(deps.db, pluckIds(projects)),
   })
   const plan = await withWork(all.filter(({fiscalYear}) => fiscalYear === year))
-  const earlier = await loadEarlierWorkCard(year, reader, async () =>
+  const earlier = await loadPriorYearBacklogCard(year, reader, async () =>
     listUnfinishedProjects(await withWork(all.filter(({fiscalYear}) => fiscalYear < year)), reader.t),
   )
   return {...planPage({committee, year, years, ...plan}, reader), earlier}

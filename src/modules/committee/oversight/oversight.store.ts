@@ -11,7 +11,7 @@ import {
   withEvents,
 } from '#core'
 import type {CommitteeRecordedColumns} from '../tables.ts'
-import {draftLetterNumber} from './letter.ts'
+import {unsignedLetterNumberPlaceholder} from './letter.ts'
 import {projectPath, projectSubject, visitSubject} from './oversight.ts'
 import type {OversightProjectTable, OversightVisitTable} from './tables.ts'
 
@@ -141,7 +141,9 @@ const unreportedVisitsQuery = cachedQuery((db: Reader, {rows}: {rows: SqlConditi
     .select(({fn}) => ['oversightVisit.committeeId', fn.countAll<number>().as('count')])
     .where(rows)
     .where('oversightVisit.found', '<>', 'nothing')
-    .where((eb) => eb('oversightLetter.id', 'is', null).or('oversightLetter.letter', '=', draftLetterNumber))
+    .where((eb) =>
+      eb('oversightLetter.id', 'is', null).or('oversightLetter.letter', '=', unsignedLetterNumberPlaceholder),
+    )
     .groupBy('oversightVisit.committeeId'),
 )
 

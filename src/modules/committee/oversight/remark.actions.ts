@@ -4,7 +4,7 @@ import {conflict, forbidden} from '#lib'
 import {filesOfRecord, removeFile, storeFile} from '#services/files'
 import type {Day} from '#thai'
 import type {Upload} from '#web'
-import {type ActingMembers, findActingMembers, resolveActingMember} from '../committee/acting-member.ts'
+import {findActingMembers, type MembersUserMayRepresent, resolveRepresentedMember} from '../committee/acting-member.ts'
 import {loadCommitteeRef} from '../meeting/meeting.store.ts'
 import {listSeatsOnDate} from '../meeting/seat.store.ts'
 import {
@@ -27,7 +27,7 @@ export async function findEligibleRemarkAuthors(
   {db, today}: {db: Reader; today: Day},
   {ability, actor}: RemarkCaller,
   visit: OversightVisitTable,
-): Promise<ActingMembers | null> {
+): Promise<MembersUserMayRepresent | null> {
   const now = await listSeatsOnDate(db, visit.committeeId, today)
   const then = await listSeatsOnDate(db, visit.committeeId, visit.visitedOn)
   const seats = [...now, ...then.filter(({name}) => !now.some((seat) => seat.name === name))]
@@ -66,7 +66,10 @@ export async function addVisitRemark(
 ) {
   const visit = await lockVisitForRemark(tx, projectId, visitId)
   const {unitId} = visit
-  const {name: memberName, accountId} = resolveActingMember(await findEligibleRemarkAuthors(tx, tx, visit), memberId)
+  const {name: memberName, accountId} = resolveRepresentedMember(
+    await findEligibleRemarkAuthors(tx, tx, visit),
+    memberId,
+  )
   const id = await visitRemarks.add(tx, {visitId, projectId, memberName, accountId, text}, 'remark-added', {unitId})
   for (const {name, bytes} of pictures)
     await storeFile(tx, {name, bytes, subject: visitRemarkSubject, subjectId: id, unitId, field: 'pictures'})

@@ -8,7 +8,7 @@ import {meetingById, meetings} from '../meeting/meeting.store.ts'
 import {isMeetingFromPaper} from '../meeting/meeting.ts'
 import {buildPackSections, type MeetingPack, type PackSection, toUnrestrictedPack} from './pack.paper.ts'
 import {listPackRevisions, replacePackRevisions} from './pack.store.ts'
-import {collectReservedLabels, reservePageLabels, type SectionRevision, sectionsAtEdition} from './page-numbers.ts'
+import {collectReservedPageLabels, reservePageLabels, type SectionRevision, sectionsAtEdition} from './page-numbers.ts'
 import {loadPackContent, type PackRequest} from './read-pack.ts'
 
 export type NumberedPack = MeetingPack & {history: SectionRevision[]}
@@ -67,7 +67,7 @@ async function appendChangedSections(earlier: SectionRevision[], pack: MeetingPa
   const history = earlier.map((each) => ({...each, sectionId: successors.get(each.sectionId) ?? each.sectionId}))
   const sections = buildPackSections(pack, new Set())
   const pages = await pageCounts(sections)
-  const reserved = reservePageLabels(collectReservedLabels(history), pages)
+  const reserved = reservePageLabels(collectReservedPageLabels(history), pages)
   const before = sectionsAtEdition(history)
   const edition = Math.max(pack.edition, (history.at(-1)?.edition ?? -1) + 1)
   const changed = sections.flatMap(({id, content, rendition, footer, mark}) => {

@@ -7,7 +7,7 @@ import {asFileName} from '../agenda/download-name.ts'
 import type {NumberedPack} from './number-pack.ts'
 import {buildPackSections, formatMeetingPackTitle, listEmbeddedEnclosures, type PackSection} from './pack.paper.ts'
 import {formatPageRange} from './pack.ts'
-import {collectReservedLabels, comparePageLabels, sectionsAtEdition} from './page-numbers.ts'
+import {collectReservedPageLabels, comparePageLabels, sectionsAtEdition} from './page-numbers.ts'
 
 type NumberedSection = PackSection & {labels: string[]}
 
@@ -42,7 +42,7 @@ export function buildMeetingPackLayout(
 function numberedSections(pack: NumberedPack, lost: ReadonlySet<string>): NumberedSection[] {
   const now = sectionsAtEdition(pack.history)
   const unused = new Map(
-    [...collectReservedLabels(pack.history)].map(([id, all]) => [id, all.slice(now.get(id)?.labels.length)]),
+    [...collectReservedPageLabels(pack.history)].map(([id, all]) => [id, all.slice(now.get(id)?.labels.length)]),
   )
   const sections = buildPackSections(pack, lost).map((section): NumberedSection => {
     const {id, content, isAbsent, instead} = section

@@ -30,7 +30,7 @@ export const listSecretPackItems = (pack: MeetingPack, {sections}: CombinedPdfDe
  * name. A member's first download registers a numbered copy. A secretary who is not on the committee gets a stamp
  * without a number.
  */
-export async function issueCopyStamps(
+export async function issueSecretCopyWatermarks(
   deps: Deps,
   {row, caller, member}: PackRequest,
   secret: AgendaItemTable[],

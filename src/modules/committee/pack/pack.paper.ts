@@ -2,7 +2,7 @@
 // everyone. A placeholder replaces a section that the reader may not read.
 import {translator} from '#core'
 import type {PdfParagraph, PdfSection} from '#lib/pdf'
-import type {FileTable, Rendition} from '#services/files'
+import type {FileConversionMetadata, FileTable} from '#services/files'
 import {agendaParts} from '../agenda/agenda-item.ts'
 import {prependSpaceIfAbbreviated} from '../committee/committee.ts'
 import {buildMeetingHeading, highestSecrecyLabel} from '../meeting/agenda.paper.ts'
@@ -25,7 +25,7 @@ export type PackEnclosure = {
   number: string
   name: string
   file: FileTable
-  rendition: Rendition
+  rendition: FileConversionMetadata
   way: 'joined' | 'attached' | 'other' | 'encrypted' | 'broken' | 'too-large'
 }
 
@@ -45,7 +45,7 @@ export type PackItem = PackItemVisibility & {
 /**
  * A section of a meeting pack. If `isAbsent` is set, the section is omitted, and at most one placeholder page says why.
  */
-export type PackSection = PdfSection & {isAbsent?: boolean; rendition?: Rendition}
+export type PackSection = PdfSection & {isAbsent?: boolean; rendition?: FileConversionMetadata}
 
 export type MeetingPack = {row: MeetingRow; edition: number; items: PackItem[]}
 
@@ -150,7 +150,7 @@ function buildTableOfContents({items}: MeetingPack): PdfParagraph[] {
   ]
 }
 
-const whyNoPages = ({outcome}: Rendition) =>
+const whyNoPages = ({outcome}: FileConversionMetadata) =>
   ['unfaithful', 'linked', 'waiting'].includes(outcome) ? `${t(`why.${outcome}`)} ` : ''
 
 const enclosureEntry = ({id, number, name, way, rendition}: PackEnclosure): PdfParagraph =>

@@ -28,7 +28,12 @@ import {
 } from '../meeting/meeting-reading.ts'
 import {listSeatsOnDate} from '../meeting/seat.store.ts'
 import {type NumberedPack, numberPackPages} from './number-pack.ts'
-import {issueCopyStamps, listSecretPackItems, recordPackDownload, registerPrintedSecretCopies} from './pack.actions.ts'
+import {
+  issueSecretCopyWatermarks,
+  listSecretPackItems,
+  recordPackDownload,
+  registerPrintedSecretCopies,
+} from './pack.actions.ts'
 import {listEmbeddedEnclosures} from './pack.paper.ts'
 import {listPackEditions} from './pack.store.ts'
 import {packFilePath, packPath} from './pack.ts'
@@ -59,7 +64,7 @@ async function makePack(deps: Deps, order: PackRequest, progress = (_done: numbe
   const pack = await numberPackPages(deps, order, (done) => progress(done / 2))
   const book = buildMeetingPackLayout(pack, order.since, new Set())
   const secret = listSecretPackItems(pack, book)
-  const stamps = await issueCopyStamps(deps, order, secret)
+  const stamps = await issueSecretCopyWatermarks(deps, order, secret)
   const key = hash('sha256', JSON.stringify([book, listEmbeddedEnclosures(pack).map(({file}) => file.id)]))
   const read = () => loadBookWithFiles(deps, pack, order.since)
   const bound = await packCache.getOrInsertComputed(key, () =>

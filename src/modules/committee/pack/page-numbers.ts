@@ -77,7 +77,7 @@ export type SectionRevision = {sectionId: string; labels: string[]; fingerprint:
 export const sectionsAtEdition = (history: readonly SectionRevision[], edition = Number.POSITIVE_INFINITY) =>
   new Map(history.filter((each) => each.edition <= edition).map((each) => [each.sectionId, each]))
 
-export function collectReservedLabels(history: readonly SectionRevision[]): Map<string, string[]> {
+export function collectReservedPageLabels(history: readonly SectionRevision[]): Map<string, string[]> {
   const longestLast = history.toSorted((a, b) => a.labels.length - b.labels.length)
   return new Map(longestLast.map(({sectionId, labels}) => [sectionId, labels]))
 }

@@ -4,11 +4,11 @@ import {type Caller, type Deps, translator} from '#core'
 import {pluckIds} from '#lib'
 import {findLastEditionNumber} from '#services/documents'
 import {
+  type FileConversionMetadata,
   type FileTable,
   filesOfRecords,
   listEarlierFileVersions,
   listLatestFileVersions,
-  type Rendition,
   readFileDisplayTitle,
   readFileName,
 } from '#services/files'
@@ -16,7 +16,7 @@ import {countAgendaChanges, listAllAgendaItems, listVisibleAgendaItems} from '..
 import {agendaItemSubject, formatEnclosureNumber, numberAgendaItems} from '../agenda/agenda-item.ts'
 import {listCarriedOverQuestions, listItemDeferrals} from '../agenda/deferral.ts'
 import {renderEnclosures} from '../agenda/enclosure.ts'
-import {listMeetingCopies} from '../agenda/item-copy.store.ts'
+import {listMeetingPaperCopies} from '../agenda/item-copy.store.ts'
 import {isCopyUnreturned} from '../agenda/item-copy.ts'
 import {listItemRecusals} from '../agenda/recusal.store.ts'
 import {invitationTemplate} from '../meeting/invitation.paper.ts'
@@ -122,7 +122,11 @@ export async function loadPackContent(
  * Decides how an enclosure goes into the pack. A secret file that cannot be merged is only listed, because an
  * attachment cannot be stamped with its reader's name. Recordings are only listed because of their size.
  */
-function chooseInclusionMethod(item: AgendaItemTable, file: FileTable, {outcome}: Rendition): PackEnclosure['way'] {
+function chooseInclusionMethod(
+  item: AgendaItemTable,
+  file: FileTable,
+  {outcome}: FileConversionMetadata,
+): PackEnclosure['way'] {
   if (outcome === 'encrypted' || outcome === 'broken') return outcome
   if (outcome === 'pdf' || outcome === 'picture' || outcome === 'converted') return 'joined'
   return item.secrecy === 'open' && !/^(audio|video)\//.test(file.mediaType) ? 'attached' : 'other'
@@ -176,7 +180,7 @@ async function loadOmissionCheck(
 ) {
   const readable = new Set((await listVisibleAgendaItems(db, caller.ability, meetingId)).map(({id}) => id))
   const barred = member ? await listItemsBarredToSeat(db, member) : []
-  const copies = member ? (await listMeetingCopies(db, meetingId)).filter(isCopyUnreturned) : []
+  const copies = member ? (await listMeetingPaperCopies(db, meetingId)).filter(isCopyUnreturned) : []
   return ({id, secrecy}: AgendaItemTable): PackItem['leftOut'] => {
     if (barred.includes(id)) return 'withheld'
     if (!readable.has(id)) return member ? 'apart' : 'withheld'

@@ -11,7 +11,7 @@ export const challengeFieldNames = ['challenged', 'challengeGround', 'keepVotesF
 export const listChallengesWhereMemberStayed = ({recusals}: RecordedRecusals, itemId: string): RecusalTable[] =>
   recusals.filter((each) => each.itemId === itemId && each.kept === 1 && each.liftedAt === null)
 
-export const buildChallengeBallotRows = (recorded: RecordedRecusals, itemId: string) =>
+export const buildRecusalChallengeBallotRows = (recorded: RecordedRecusals, itemId: string) =>
   [...listChallengesWhereMemberStayed(recorded, itemId), null].map((recusal, index) => ({
     key: `${itemId}-${index}`,
     recusal,
@@ -19,6 +19,6 @@ export const buildChallengeBallotRows = (recorded: RecordedRecusals, itemId: str
 
 /** Returns the form field names of all challenge ballots of an item. */
 export const listChallengeBallotFieldNames = (recorded: RecordedRecusals, itemId: string): string[] =>
-  buildChallengeBallotRows(recorded, itemId).flatMap(({key}) =>
+  buildRecusalChallengeBallotRows(recorded, itemId).flatMap(({key}) =>
     challengeFieldNames.map((name) => field.rowField(name, key)),
   )

@@ -2,7 +2,7 @@
 // encrypted, because it can hold the discussion of a secret item.
 import {z} from 'zod'
 import type {Reader, Writer} from '#core'
-import {type Keys, newId, readJson, seal, unseal} from '#lib'
+import {decryptFieldText, encryptFieldText, type Keys, newId, readJson} from '#lib'
 
 declare module '#core' {
   interface Database {
@@ -37,7 +37,7 @@ export async function loadProceedingsDraft(db: Reader, keys: FieldKey, owner: Ow
     .executeTakeFirst()
   if (!row) return null
   try {
-    return draftSchema.parse(readJson(unseal(keys, encryptionPurpose, row.valuesSealed)))
+    return draftSchema.parse(readJson(decryptFieldText(keys, encryptionPurpose, row.valuesSealed)))
   } catch {
     return null
   }
@@ -51,7 +51,7 @@ export async function saveProceedingsDraft(
   draft: ProceedingsDraft,
 ): Promise<void> {
   await deleteProceedingsDrafts(db, owner)
-  const valuesSealed = seal(keys, encryptionPurpose, JSON.stringify(draft))
+  const valuesSealed = encryptFieldText(keys, encryptionPurpose, JSON.stringify(draft))
   await db
     .insertInto('proceedingsDraft')
     .values({id: newId(), ...owner, valuesSealed})

@@ -3,7 +3,7 @@
 import {type Deps, hasChangedFields, type Tx} from '#core'
 import {pluckIds} from '#lib'
 import {invalidateAllAbilities} from '#services/accounts'
-import {noteLateEntry} from '#services/from-paper'
+import {logBackdatedActionForAuditors} from '#services/from-paper'
 import {markAgendaItemWithdrawn} from '../agenda/agenda-item.actions.ts'
 import {agendaItems} from '../agenda/agenda-item.store.ts'
 import {carryOverAgendaItems} from '../agenda/carry-over.ts'
@@ -22,7 +22,7 @@ import {isDeferredAtMeetingEnd} from '../room/sitting.ts'
 import type {ItemState, MeetingTable, ResolutionTable} from '../tables.ts'
 import {listChallengesWhereMemberStayed} from './challenges.ts'
 import type {Proceedings} from './proceedings.store.ts'
-import {hasResolution, recordedOutcome, wasItemConsidered} from './proceedings.ts'
+import {getRecordedAgendaItemOutcome, hasResolution, wasItemConsidered} from './proceedings.ts'
 import {recordedItemAttendance} from './recorded-values.ts'
 import type {SubmittedItem} from './stated-meeting.ts'
 
@@ -101,7 +101,8 @@ async function recordItemProgress(tx: Tx, change: ItemChange, state: ItemState):
   const changed = (['discussion', 'absentees'] as const).filter((name) => was[name] !== is[name])
   const pick = (values: typeof was) => Object.fromEntries(changed.map((name) => [name, values[name]]))
   const isSameOutcome =
-    state === item.state && (state !== 'deferred' || outcome === recordedOutcome(item, undefined, before.row))
+    state === item.state &&
+    (state !== 'deferred' || outcome === getRecordedAgendaItemOutcome(item, undefined, before.row))
   const isSameOrder = !item.orderTaken || item.orderTaken === course.orderTaken
   const current = await agendaItems.locked(tx, item.id, null)
   // If only the item's timestamps changed, because the meeting's start or end was corrected, no audit trail event is
@@ -175,7 +176,7 @@ async function addFirstResolution(
     decision,
   )
   await agendaItems.update(tx, item, {resolution: decision.wording.text})
-  await noteLateEntry(tx, deps, 'resolution-taken', {subjectId, unitId: row.unitId}, row.heldOn)
+  await logBackdatedActionForAuditors(tx, deps, 'resolution-taken', {subjectId, unitId: row.unitId}, row.heldOn)
   await confirmMinutesByResolution(tx, deps, {
     meetingId: row.id,
     itemId: item.id,

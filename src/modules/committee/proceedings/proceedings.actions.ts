@@ -2,16 +2,16 @@
 import {type Deps, hasChangedFields, type Tx} from '#core'
 import {conflict, invalid, orNotFound, type Problem} from '#lib'
 import {agendaItems, listAllAgendaItems} from '../agenda/agenda-item.store.ts'
-import {addConfirmationsToUpcomingMeetings} from '../agenda/confirmation-item.ts'
+import {addUnconfirmedMinutesToAgendas} from '../agenda/confirmation-item.ts'
 import {listItemRecusals} from '../agenda/recusal.store.ts'
 import {replaceAttendance} from '../correction/correction.store.ts'
 import {buildElectronicMeetingColumns} from '../meeting/meeting.actions.ts'
 import {meetingReplies, meetings, visibleMeeting} from '../meeting/meeting.store.ts'
-import {isActualEventTime} from '../meeting/meeting.ts'
+import {wasRecordedLiveAtMeeting} from '../meeting/meeting.ts'
 import {replyToNotice} from '../meeting/notice.actions.ts'
 import {proposeMinutesCompletionDate} from '../minutes/completion.actions.ts'
 import {beginMinutes, editMinutes} from '../minutes/minutes.actions.ts'
-import {minutesOfMeeting} from '../minutes/minutes.store.ts'
+import {findMinutesOfMeeting} from '../minutes/minutes.store.ts'
 import {buildConflictRefusal, deferUndecidedItems} from '../room/room.actions.ts'
 import type {AttendanceTable} from '../tables.ts'
 import {deleteProceedingsDrafts} from './draft.store.ts'
@@ -20,7 +20,7 @@ import type {ProceedingsAttendanceInput, ProceedingsInput, ProceedingsMeetingInp
 import {type Proceedings, readProceedings} from './proceedings.store.ts'
 import {canRecordProceedings} from './proceedings.ts'
 import {calculateProceedingsVersion, numberItemsByDiscussionOrder, recordedItemAttendance} from './recorded-values.ts'
-import {interpretProceedingsForm, type SubmittedMeeting} from './stated-meeting.ts'
+import {type InterpretedProceedingsForm, interpretProceedingsForm} from './stated-meeting.ts'
 import {toItemFieldProblems} from './validation.ts'
 
 /**
@@ -82,7 +82,7 @@ export async function recordProceedings(
 
   if (before.row.state !== 'ended') {
     await deferUndecidedItems(tx, row, hours.endedAt)
-    if (!hasFailed) await addConfirmationsToUpcomingMeetings(tx, row)
+    if (!hasFailed) await addUnconfirmedMinutesToAgendas(tx, row)
   }
   if (meeting && !hasFailed) {
     await recordAbsences(tx, before, input.members)
@@ -97,7 +97,11 @@ export async function recordProceedings(
  * attendance may so far have been derived from members' arrival and departure times. Saving the form replaces those
  * times, which would change that attendance.
  */
-async function freezeHiddenItemAttendance(tx: Tx, before: Proceedings, {hours}: SubmittedMeeting): Promise<void> {
+async function freezeHiddenItemAttendance(
+  tx: Tx,
+  before: Proceedings,
+  {hours}: InterpretedProceedingsForm,
+): Promise<void> {
   const all = await listAllAgendaItems(tx.db, before.row.id)
   const order = numberItemsByDiscussionOrder({row: before.row, items: all})
   for (const item of all) {
@@ -119,7 +123,7 @@ async function freezeHiddenItemAttendance(tx: Tx, before: Proceedings, {hours}: 
 async function recordMeeting(
   tx: Tx,
   before: Proceedings,
-  stated: SubmittedMeeting,
+  stated: InterpretedProceedingsForm,
   meeting: ProceedingsMeetingInput,
   reason?: string,
 ) {
@@ -163,8 +167,8 @@ async function recordAbsences(
 
 async function draftMinutes(tx: Tx, {row, minutes: earlier}: Proceedings, {guests, takenBy}: ProceedingsMeetingInput) {
   if (!earlier) await beginMinutes(tx, row.id)
-  else if (!isActualEventTime(row, row.endedAt)) await proposeMinutesCompletionDate(tx, row.id)
-  const minutes = orNotFound(await minutesOfMeeting(tx.db, row.id))
+  else if (!wasRecordedLiveAtMeeting(row, row.endedAt)) await proposeMinutesCompletionDate(tx, row.id)
+  const minutes = orNotFound(await findMinutesOfMeeting(tx.db, row.id))
   const {opening, closing, checkedBy, version} = minutes
   if (hasChangedFields(minutes, {guests, takenBy}))
     await editMinutes(tx, row.id, {guests, takenBy, opening, closing, checkedBy, version})

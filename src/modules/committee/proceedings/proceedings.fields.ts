@@ -10,7 +10,7 @@ import {recusalGrounds} from '../meeting/procedure.ts'
 import type {Seat} from '../meeting/seat.store.ts'
 import {discussionFields, minutesFields} from '../minutes/minutes.actions.ts'
 import {alternativeDecisionField, voteCountFields, voteFields} from '../resolution/resolution.fields.ts'
-import {buildChallengeBallotRows} from './challenges.ts'
+import {buildRecusalChallengeBallotRows} from './challenges.ts'
 import type {Proceedings} from './proceedings.store.ts'
 import {attendanceKinds, itemOutcomes} from './proceedings.ts'
 
@@ -160,7 +160,7 @@ function buildFormRows({
       fieldsOf: (key) => awayPart(nameOf(key)),
     }),
     challenges: field.rows({
-      keys: editable.flatMap(({id}) => buildChallengeBallotRows({recusals}, id).map(({key}) => key)),
+      keys: editable.flatMap(({id}) => buildRecusalChallengeBallotRows({recusals}, id).map(({key}) => key)),
       fieldsOf: () => challengeFields,
     }),
   }

@@ -6,7 +6,7 @@ import {agendaItemPath} from '../agenda/agenda-item.ts'
 import {meetingPath} from '../meeting/meeting.ts'
 import {isDisciplinaryPenaltyItem} from '../resolution/penalty.ts'
 import type {AgendaItemTable} from '../tables.ts'
-import {buildChallengeBallotRows, challengeFieldNames} from './challenges.ts'
+import {buildRecusalChallengeBallotRows, challengeFieldNames} from './challenges.ts'
 import {itemAbsenceKey} from './proceedings.fields.ts'
 import type {Proceedings} from './proceedings.store.ts'
 import {proceedingsPath} from './proceedings.ts'
@@ -52,7 +52,7 @@ function buildItemRow(proceedings: Proceedings, form: FormModel, item: AgendaIte
     ...(['casting', 'instead', 'order', 'presider'] as const),
   ])
   const away = seats.flatMap(({id}) => pickRowFields(form, itemAbsenceKey(item.id, id), ['away']).away ?? [])
-  const challenges = buildChallengeBallotRows(proceedings, item.id).map(({key}) =>
+  const challenges = buildRecusalChallengeBallotRows(proceedings, item.id).map(({key}) =>
     pickRowFields(form, key, challengeFieldNames),
   )
   const isDecided = resolutions.some(({itemId}) => itemId === item.id)

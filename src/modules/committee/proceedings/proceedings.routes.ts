@@ -1,5 +1,14 @@
 import type {Deps} from '#core'
-import {type Ctx, field, formGroup, isSameValue, omitFromBaseline, type Routes, readBaseline, translatorFor} from '#web'
+import {
+  type Ctx,
+  field,
+  formGroup,
+  isSameValue,
+  omitFromBaseline,
+  type Routes,
+  readOriginalFormValueHashes,
+  translatorFor,
+} from '#web'
 import {meetingPath} from '../meeting/meeting.ts'
 import {meetingCrumbs, requireEditableMeeting} from '../meeting/meeting-reading.ts'
 import {minutesPath} from '../minutes/minutes.ts'
@@ -53,7 +62,7 @@ function collectChangedValues(
   const unprefilled = editable.flatMap(({id}) => ['penalty', 'corrected'].map((name) => field.rowField(name, id)))
   const names = [...Object.keys(values), ...unprefilled, 'reason']
   const {body} = ctx.state
-  const baseline = readBaseline(keys, ctx)
+  const baseline = readOriginalFormValueHashes(keys, ctx)
   const isChanged = (name: string) => !isSameValue(body[name], values[name]) && !baseline?.matches(name, body[name])
   return Object.fromEntries(names.filter(isChanged).map((name) => [name, body[name] ?? '']))
 }

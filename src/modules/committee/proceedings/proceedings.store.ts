@@ -6,7 +6,7 @@ import {agendaItemSubject} from '../agenda/agenda-item.ts'
 import {committeeRequirementsOn} from '../committee/committee-kind.ts'
 import {listMeetingReplies, type MeetingRow} from '../meeting/meeting.store.ts'
 import {loadLiveMeeting} from '../meeting/meeting-file.ts'
-import {listBallotsOfResolutions, listMinutesToConfirm, minutesOfMeeting} from '../minutes/minutes.store.ts'
+import {findMinutesOfMeeting, listBallotsOfResolutions, listMinutesToConfirm} from '../minutes/minutes.store.ts'
 import {minutesSubject} from '../minutes/minutes.ts'
 
 export type Proceedings = Awaited<ReturnType<typeof readProceedings>>
@@ -29,14 +29,14 @@ export async function readProceedings(db: Reader, row: MeetingRow, ability: Abil
     allowsSubstitutes: committeeRequirementsOn(row.committeeKind, row.heldOn).substitutes,
     replies: await listMeetingReplies(db, row.id),
     ballots: await listBallotsOfResolutions(db, pluckIds(sitting.resolutions)),
-    minutes: await minutesOfMeeting(db, row.id),
+    minutes: await findMinutesOfMeeting(db, row.id),
     /** The earlier meetings whose minutes were sent to the members and wait for confirmation by this meeting. */
     awaitingConfirmation: unconfirmed.filter(({state}) => state === 'sent').map(({meetingId}) => meetingId),
   }
 }
 
 /** Lists the past meetings that the user may edit and whose end is not recorded, oldest first. */
-export const unrecordedMeetings = (db: Reader, ability: Ability, today: Day) =>
+export const listUnrecordedPastMeetings = (db: Reader, ability: Ability, today: Day) =>
   unrecordedMeetingsQuery(db, {rows: visible(ability, 'edit', 'Meeting', 'meeting'), today})
 
 const unrecordedMeetingsQuery = cachedQuery((db: Reader, {rows, today}: {rows: SqlCondition; today: Day}) =>

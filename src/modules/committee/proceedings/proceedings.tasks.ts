@@ -1,6 +1,6 @@
 import type {ReadTasks} from '#services/tasks'
 import {isInquiryCommittee, meetingPath} from '../meeting/meeting.ts'
-import {unrecordedMeetings} from './proceedings.store.ts'
+import {listUnrecordedPastMeetings} from './proceedings.store.ts'
 import {proceedingsPath} from './proceedings.ts'
 
 /**
@@ -8,7 +8,7 @@ import {proceedingsPath} from './proceedings.ts'
  * its invitation first or to cancel it.
  */
 export const proceedingsTasks: ReadTasks = async ({db, clock}, {ability}) =>
-  (await unrecordedMeetings(db, ability, clock.today())).map((row) => ({
+  (await listUnrecordedPastMeetings(db, ability, clock.today())).map((row) => ({
     label: {key: row.state === 'draft' ? 'proceedings.task.notice' : 'proceedings.task.record'},
     about: {key: 'meeting.tile.about', values: {committee: row.committeeName, day: row.heldOn}},
     href: row.state === 'draft' ? `${meetingPath(row.id)}/notice` : proceedingsPath(row.id),

@@ -25,7 +25,7 @@ export const hasResolution = (outcome: ItemOutcome | null): boolean => outcome =
 export const wasItemConsidered = (outcome: ItemOutcome): boolean => outcome !== 'skipped' && outcome !== 'withdrawn'
 
 /** An item's recorded outcome. Null while the meeting has still to deal with the item. */
-export function recordedOutcome(
+export function getRecordedAgendaItemOutcome(
   item: AgendaItemTable,
   resolution: ResolutionTable | undefined,
   meeting: Pick<MeetingTable, 'state' | 'endedAt'>,

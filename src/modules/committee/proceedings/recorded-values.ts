@@ -5,7 +5,7 @@ import {pluckIds, readJson} from '#lib'
 import {bangkokDateTime} from '#thai'
 import {field} from '#web'
 import {isRecusalActive} from '../agenda/recusal.ts'
-import {isActualEventTime} from '../meeting/meeting.ts'
+import {wasRecordedLiveAtMeeting} from '../meeting/meeting.ts'
 import type {Seat} from '../meeting/seat.store.ts'
 import {defaultResolutionText} from '../resolution/resolution.page.ts'
 import {
@@ -17,11 +17,11 @@ import {
   summarizeMemberAttendance,
 } from '../room/sitting.ts'
 import type {AgendaItemTable} from '../tables.ts'
-import {buildChallengeBallotRows} from './challenges.ts'
+import {buildRecusalChallengeBallotRows} from './challenges.ts'
 import type {ProceedingsDraft} from './draft.store.ts'
 import {itemAbsenceKey} from './proceedings.fields.ts'
 import type {Proceedings} from './proceedings.store.ts'
-import {recordedOutcome} from './proceedings.ts'
+import {getRecordedAgendaItemOutcome} from './proceedings.ts'
 
 export type ProceedingsFormValues = ProceedingsDraft['values']
 
@@ -57,7 +57,7 @@ const meetingPresiderId = (proceedings: Proceedings) =>
  */
 function meetingValues(proceedings: Proceedings): ProceedingsFormValues {
   const {row, minutes} = proceedings
-  const timeOf = (at: string | null) => (at && isActualEventTime(row, at) ? clockTime(at) : '')
+  const timeOf = (at: string | null) => (at && wasRecordedLiveAtMeeting(row, at) ? clockTime(at) : '')
   return {
     opened: timeOf(row.openedAt),
     ended: timeOf(row.endedAt),
@@ -77,7 +77,7 @@ function meetingValues(proceedings: Proceedings): ProceedingsFormValues {
 export function recordedAttendanceTimes({row, stays}: Proceedings, memberId: string) {
   const {cameLateAt, leftEarlyAt} = summarizeMemberAttendance(stays, memberId, row)
   const timeOf = (at: string | null) =>
-    at && row.openedAt && !row.hours && isActualEventTime(row, at) ? clockTime(at) : null
+    at && row.openedAt && !row.hours && wasRecordedLiveAtMeeting(row, at) ? clockTime(at) : null
   return {arrived: timeOf(cameLateAt), left: timeOf(leftEarlyAt)}
 }
 
@@ -140,7 +140,7 @@ function itemValues(proceedings: Proceedings, item: AgendaItemTable): Proceeding
       return rowValues(itemAbsenceKey(item.id, id), {away: recusal?.ground ?? (absentees.includes(id) ? 'out' : null)})
     })
   const own = rowValues(item.id, {
-    outcome: recordedOutcome(item, resolution, row),
+    outcome: getRecordedAgendaItemOutcome(item, resolution, row),
     discussion: item.discussion,
     text: resolution?.text,
     way: isCounted ? resolution.way : 'show',
@@ -152,7 +152,7 @@ function itemValues(proceedings: Proceedings, item: AgendaItemTable): Proceeding
     instead: resolution?.instead,
     presider: presiderId === meetingPresiderId(proceedings) ? null : presiderId,
   })
-  const challenges = buildChallengeBallotRows(proceedings, item.id).map(({key, recusal}) =>
+  const challenges = buildRecusalChallengeBallotRows(proceedings, item.id).map(({key, recusal}) =>
     rowValues(key, {
       challenged: recusal?.memberId,
       challengeGround: recusal?.ground,

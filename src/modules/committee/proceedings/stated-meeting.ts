@@ -6,10 +6,10 @@ import {isRecusalActive} from '../agenda/recusal.ts'
 import type {VoteInput} from '../resolution/resolution.fields.ts'
 import {isAcknowledgementOnlyResolution, meetingTookNoteText} from '../resolution/resolution-wording.ts'
 import {
-  attendanceAt,
   attendanceDuringItem,
   calculateRoomQuorum,
   findPresider,
+  getAttendanceAtTime,
   listParticipants,
   type RoomAttendance,
   summarizeMemberAttendance,
@@ -57,7 +57,7 @@ function buildAttendanceRows(
   return sitters.map((sitter) => ({...stay, id: newId(), substitute: sitter, online, version: 1}))
 }
 
-export type SubmittedMeeting = ReturnType<typeof interpretProceedingsForm>
+export type InterpretedProceedingsForm = ReturnType<typeof interpretProceedingsForm>
 
 /**
  * Derives the meeting's times, attendance, quorum and items from the form. For a chair who records only individual
@@ -77,7 +77,7 @@ export function interpretProceedingsForm(proceedings: Proceedings, input: Procee
     : proceedings.stays
   const room: RoomAttendance = {seats, stays, recalled}
   const presiderId = meeting ? meeting.presider : row.presiderId
-  const quorum = calculateRoomQuorum(attendanceAt(room, hours.openedAt))
+  const quorum = calculateRoomQuorum(getAttendanceAtTime(room, hours.openedAt))
   const items = proceedings.editable.flatMap((item) => {
     const statement = input.items.find(({key}) => key === item.id)
     return statement

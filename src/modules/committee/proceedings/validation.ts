@@ -6,11 +6,11 @@ import {isRecusalActive} from '../agenda/recusal.ts'
 import {validateMeetingPlace} from '../meeting/meeting.actions.ts'
 import {mayChallengedMemberStay} from '../meeting/procedure.ts'
 import {buildVoteDecision} from '../resolution/decision.ts'
-import {attendanceAt, findPresider, listParticipants} from '../room/sitting.ts'
+import {findPresider, getAttendanceAtTime, listParticipants} from '../room/sitting.ts'
 import type {ProceedingsAttendanceInput, ProceedingsInput, ProceedingsMeetingInput} from './proceedings.fields.ts'
 import type {Proceedings} from './proceedings.store.ts'
 import {hasResolution, wasItemConsidered} from './proceedings.ts'
-import {interpretProceedingsForm, type SubmittedItem, type SubmittedMeeting} from './stated-meeting.ts'
+import {type InterpretedProceedingsForm, interpretProceedingsForm, type SubmittedItem} from './stated-meeting.ts'
 
 /** Whether all fields of a row were parsed. A field that failed parsing is undefined, and already has its own error. */
 const isComplete = (row: object) => !Object.values(row).includes(undefined)
@@ -47,11 +47,11 @@ function validateAttendance(
   ]
 }
 
-function validatePresider({meeting, room, hours, hasFailed}: SubmittedMeeting): Problem[] {
+function validatePresider({meeting, room, hours, hasFailed}: InterpretedProceedingsForm): Problem[] {
   if (!meeting || hasFailed) return []
   if (meeting.presider && !room.stays.some(({memberId}) => memberId === meeting.presider))
     return [buildFieldError('presider', 'proceedings.problem.presiderAbsent')]
-  const presider = findPresider(listParticipants(attendanceAt(room, hours.openedAt), []), {
+  const presider = findPresider(listParticipants(getAttendanceAtTime(room, hours.openedAt), []), {
     presiderId: meeting.presider,
   })
   return presider ? [] : [buildFieldError('presider', 'proceedings.problem.noPresider')]

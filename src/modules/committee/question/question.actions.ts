@@ -8,7 +8,7 @@ import {
   isItemOpenToMembers,
   lockMeetingAndLoadVisibleItem,
 } from '../agenda/item-members.ts'
-import {resolveActingMember} from '../committee/acting-member.ts'
+import {resolveRepresentedMember} from '../committee/acting-member.ts'
 import {isMeetingFromPaper} from '../meeting/meeting.ts'
 import type {AgendaItemTable} from '../tables.ts'
 import {itemQuestions} from './question.store.ts'
@@ -46,7 +46,7 @@ type NewQuestion = {text: string; memberId: string | null; askedOn: Day | null}
 export async function askQuestion(tx: Tx, on: Item, {text, memberId, askedOn}: NewQuestion): Promise<string> {
   const {row, item} = await lockMeetingAndLoadVisibleItem(tx, on)
   const acting = await findMembersUserMayActFor(tx.db, tx, {row, item})
-  const {name, accountId} = resolveActingMember(acting, memberId)
+  const {name, accountId} = resolveRepresentedMember(acting, memberId)
   if (!itemAcceptsQuestions({row, item}, acting?.isSecretary ?? false)) throw conflict('itemQuestion.problem.closed')
   const question = {itemId: item.id, memberName: name, accountId, askedOn: askedOn ?? tx.today, text}
   return itemQuestions.add(tx, question, 'question-asked', memberEventPayload(item, name))

@@ -8,7 +8,7 @@ import {type Ctx, field, formGroup, idParam, parseQueryParams, type Routes, tran
 import {optionalText} from '#web/fields'
 import {prependSpaceIfAbbreviated} from '../committee/committee.ts'
 import {type CitableResolution, citableResolutions} from './citation.store.ts'
-import {citationPath} from './register.ts'
+import {orderResolutionCitationPath} from './register.ts'
 
 type CitedResolution = {committeeName: string; number: number; year: number; resolvedOn: Day}
 
@@ -40,7 +40,7 @@ function citationSearch({order, found, text, searches}: CitationPageData, t: Tra
   return {
     search: searches
       ? {
-          action: citationPath(order.id),
+          action: orderResolutionCitationPath(order.id),
           q: text,
           label: t('resolutions.cite.search'),
           placeholder: t('resolutions.cite.searchHelp'),
@@ -68,7 +68,7 @@ export function citationRoutes(router: Routes, deps: Deps): void {
     above: ({order}) => [{label: order.subject, href: `/personnel/orders/${order.id}`}],
   })
   form('cite', {
-    path: citationPath(':order'),
+    path: orderResolutionCitationPath(':order'),
     fields: {resolutionId: field.custom({kind: 'radios', label: 'resolutions.cite.field'}, optionalText(26))},
     widgets: async ({search}, t) => ({resolutionId: {options: citationOptions(await search(), t)}}),
     values: async ({order, search}) => ({resolutionId: order.resolutionId ?? (await search())[0]?.id}),

@@ -1,11 +1,17 @@
 import {assertUnchanged, type Deps, hasChangedFields, type Tx} from '#core'
 import {conflict, invalidField, notFound} from '#lib'
 import {findAccountActor} from '#services/accounts'
-import {markFromPaper, type OnPaperHandler, paperFields, removeScans, withdrawPaperEntries} from '#services/from-paper'
+import {
+  commonPaperRecordFields,
+  markFromPaper,
+  type OnPaperHandler,
+  removeScans,
+  withdrawPaperEntries,
+} from '#services/from-paper'
 import type {ResponsibilityHolder} from '#services/handover'
 import {field, type Input, type VersionedInput} from '#web'
 import {listAgendaItemParties} from '../agenda/agenda-item.store.ts'
-import {assignTaskToOwners, listTaskOwnerRows, removeAnswerFiles} from '../assignment/assignment.actions.ts'
+import {assignTaskToOwners, listTaskRowsPerOwner, removeAnswerFiles} from '../assignment/assignment.actions.ts'
 import {answerFileFields, multiOwnerTaskFields} from '../assignment/assignment.fields.ts'
 import {isOwnerKnownUnitOrOfficial, resolutionTaskSubject} from '../assignment/assignment.ts'
 import {isSameOwner} from '../assignment/owner.ts'
@@ -22,7 +28,7 @@ export const taskCompletionFields = {
   doneOn: field.actDay(),
   outcome: field.textarea(8000),
   paperNumber: field.text(100, {optional: true, help: true, width: 'medium'}),
-  scans: paperFields.scans,
+  scans: commonPaperRecordFields.scans,
 }
 type TaskCompletionInput = VersionedInput<typeof taskCompletionFields>
 
@@ -92,7 +98,7 @@ async function removeTask(tx: Tx, row: ResolutionTaskTable, reason: string): Pro
  */
 async function clearOwnerGroupName(tx: Tx, row: ResolutionTaskTable, reason: string): Promise<void> {
   if (row.groupName === null) return
-  for (const {id, groupName} of await listTaskOwnerRows(tx.db, row))
+  for (const {id, groupName} of await listTaskRowsPerOwner(tx.db, row))
     if (id !== row.id && groupName !== null)
       await resolutionTasks.change(
         tx,
@@ -124,7 +130,7 @@ export const taskCorrection = resolutionTasks.correction({
     const resolution = await resolutions.locked(tx, row.resolutionId, null)
     const owners = await resolveTaskOwners(tx, resolution, input, [{...row, groupName: null}])
     const task = {...row, what, dueOn}
-    const rows = await listTaskOwnerRows(tx.db, task)
+    const rows = await listTaskRowsPerOwner(tx.db, task)
     const owner =
       owners.find((each) => isSameOwner(each, row)) ??
       owners.find((each) => !rows.some((other) => isSameOwner(each, other)))
@@ -152,7 +158,7 @@ export const sharedTaskCorrection = resolutionTasks.correction({
   async apply(tx, task, input: Input<typeof sharedTaskCorrectionFields>) {
     const {what, dueOn, remove, reason} = input
     const resolution = await resolutions.locked(tx, task.resolutionId, null)
-    const rows = await listTaskOwnerRows(tx.db, task)
+    const rows = await listTaskRowsPerOwner(tx.db, task)
     const before = await listResolutionTasks(tx.db, task.resolutionId)
     const owners = remove ? [] : await resolveTaskOwners(tx, resolution, input, rows)
     for (const {id} of rows) {

@@ -18,7 +18,7 @@ import {
   withQuery,
 } from '#web'
 import {agendaItemKinds, agendaItemPath} from '../agenda/agenda-item.ts'
-import {listTaskOwnerRows} from '../assignment/assignment.actions.ts'
+import {listTaskRowsPerOwner} from '../assignment/assignment.actions.ts'
 import {validateTaskOwners} from '../assignment/assignment.fields.ts'
 import {
   assignedTaskPath,
@@ -241,7 +241,7 @@ export function resolutionRegisterRoutes(router: Routes, deps: Deps): void {
  * groups and other owners go into the text field.
  */
 async function sharedTaskFormValues({db}: Deps, task: ResolutionTaskTable) {
-  const rows = await listTaskOwnerRows(db, task)
+  const rows = await listTaskRowsPerOwner(db, task)
   const {options} = (await buildTaskOwnerWidgets(db, task.unitId)).agencies
   const ticked = rows.filter((row) => row.groupName === null && options.some(({value}) => value === row.ownerUnitId))
   const who = listTaskOwnerNames(rows.filter((row) => !ticked.includes(row))).join(', ')

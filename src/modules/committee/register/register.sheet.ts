@@ -1,7 +1,7 @@
 // Exports the resolution register and the list of open tasks as workbooks, sorted and filtered like their pages.
 import type {Reader} from '#core'
-import {buildSortedOrGroupedExport, type Sheet} from '#services/lists'
-import type {PageReader} from '#web'
+import {buildSortedOrGroupedExport, type SpreadsheetExport} from '#services/lists'
+import type {PageViewerContext} from '#web'
 import {resolutionSubject} from '../resolution/resolution.ts'
 import {formatResolutionText} from '../resolution/resolution-wording.ts'
 import {
@@ -16,10 +16,10 @@ type Query = Record<string, string>
 
 export function buildResolutionsSheet(
   db: Reader,
-  reader: PageReader,
+  reader: PageViewerContext,
   filter: ResolutionFilter & {text: string},
   query: Query,
-): Promise<Sheet> {
+): Promise<SpreadsheetExport> {
   const {lang, t} = reader
   const source = buildResolutionListSource(db, reader, filter)
   return buildSortedOrGroupedExport(source, {query, lang}, async (arranged) => {
@@ -57,7 +57,11 @@ export function buildResolutionsSheet(
 }
 
 /** Builds the workbook of open tasks. A task with several owners has one row for each owner. */
-export async function buildResolutionTasksSheet(db: Reader, reader: PageReader, query: Query): Promise<Sheet> {
+export async function buildResolutionTasksSheet(
+  db: Reader,
+  reader: PageViewerContext,
+  query: Query,
+): Promise<SpreadsheetExport> {
   const {lang, today, t} = reader
   const source = await buildResolutionTaskListSource(db, reader)
   return buildSortedOrGroupedExport(source, {query, lang}, async (arranged) => {

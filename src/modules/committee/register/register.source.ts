@@ -3,7 +3,7 @@ import type {Reader, Translate} from '#core'
 import {unitDirectory} from '#modules/personnel'
 import type {ListSource} from '#services/lists'
 import type {Day} from '#thai'
-import type {PageReader} from '#web'
+import type {PageViewerContext} from '#web'
 import {
   listOpenResolutionTasks,
   type ResolutionFilter,
@@ -21,7 +21,7 @@ export function resolutionOutcomeBadge({way, carried}: ResolutionRow, t: Transla
 
 export const buildResolutionListSource = (
   db: Reader,
-  {ability, t}: PageReader,
+  {ability, t}: PageViewerContext,
   filter: ResolutionFilter & {text: string},
 ): ListSource<ResolutionRow> => ({
   columns: [
@@ -49,7 +49,7 @@ export const isResolutionTaskOverdue = ({dueOn}: ResolutionTaskRow, today: Day):
  */
 export async function buildResolutionTaskListSource(
   db: Reader,
-  {ability, today, t}: PageReader,
+  {ability, today, t}: PageViewerContext,
 ): Promise<ListSource<ResolutionTaskRow>> {
   const directory = await unitDirectory(db)
   /**

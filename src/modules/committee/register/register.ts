@@ -5,4 +5,4 @@ export const resolutionTasksPath = `${resolutionsPath}/tasks`
 export const resolutionTaskPath = (id: string): string => `${resolutionTasksPath}/${id}`
 export const sharedTaskCorrectionPath = (id: string): string => `${resolutionTaskPath(id)}/correction/all`
 /** The path of the form that chooses which resolution a draft order cites. */
-export const citationPath = (orderId: string): string => `${resolutionsPath}/citations/${orderId}`
+export const orderResolutionCitationPath = (orderId: string): string => `${resolutionsPath}/citations/${orderId}`

@@ -15,7 +15,7 @@ import {formatDay} from '#thai'
 import {agendaItemPath} from '../agenda/agenda-item.ts'
 import {groupResolutionTasks} from '../assignment/assignment.ts'
 import {letterAddresseeByUnitGroup} from '../assignment/owner.ts'
-import {findSeatHolderName, secretaryCapacities} from '../committee/chair.ts'
+import {findSeatHolderName, secretaryRolesByPreference} from '../committee/chair.ts'
 import {formatSecretariatName, prependSpaceIfAbbreviated} from '../committee/committee.ts'
 import type {ResolutionTaskTable} from '../tables.ts'
 import {listResolutionTasks, resolutions} from './resolution.store.ts'
@@ -142,7 +142,7 @@ function parseSignerCapacities(post: string, committeeName: string): string[] {
   if (/^ประธาน(กรรมการ)?$/.test(title)) return ['chair']
   if (/^รองประธาน(กรรมการ)?$/.test(title)) return ['vice-chair']
   if (title === 'กรรมการและเลขานุการ') return ['member-secretary']
-  return title === 'เลขานุการ' ? secretaryCapacities : []
+  return title === 'เลขานุการ' ? secretaryRolesByPreference : []
 }
 
 const meetingNumberOf = ({number, year}: ResolutionForLetter): string => `${number}/${year}`

@@ -10,9 +10,9 @@ import {
 } from '#services/documents'
 import {
   type Ctx,
+  createChildEntryLoader,
   formGroup,
   idParam,
-  loadEntry,
   parseQueryParams,
   type Routes,
   translatorFor,
@@ -44,7 +44,7 @@ const letterRoute = `${lettersRoute}/:letter`
 
 export function resolutionLetterRoutes(router: Routes, deps: Deps): void {
   const load = (ctx: Ctx) => requireEditableResolution(ctx, deps)
-  const loadLetter = loadEntry(deps, load, listResolutionLetters, 'letter')
+  const loadLetter = createChildEntryLoader(deps, load, listResolutionLetters, 'letter')
   const form = formGroup(router, deps, {
     messages: 'resolutionLetter',
     keyOf: (name) => `resolutionLetter.${name}`,

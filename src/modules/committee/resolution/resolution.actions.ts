@@ -30,10 +30,10 @@ import {buildVoteDecision, type VoteDecision} from './decision.ts'
 import type {DissentInput, VoteInput} from './resolution.fields.ts'
 import {
   ballots,
+  findAgendaItemResolution,
   insertBallots,
   listResolutionBallots,
   listResolutionTasks,
-  resolutionOfItem,
   resolutions,
 } from './resolution.store.ts'
 import {resolutionSubject} from './resolution.ts'
@@ -130,7 +130,7 @@ export function summarizeChallengeBallots(recusals: readonly RecusalTable[], pre
 async function editableResolution(tx: Tx, meetingId: string, itemId: string) {
   const {room} = await lockMeetingWithAttendance(tx, meetingId)
   const item = await lockEditableAgendaItem(tx, meetingId, itemId, null)
-  const resolution = orNotFound(await resolutionOfItem(tx.db, tx.ability, itemId))
+  const resolution = orNotFound(await findAgendaItemResolution(tx.db, tx.ability, itemId))
   tx.require('edit', resolutionSubject, resolution)
   return {room, item, resolution}
 }

@@ -1,4 +1,4 @@
-import {field, type Input, plainOptions} from '#web'
+import {field, type Input, toUntranslatedOptions} from '#web'
 import {choice, optionalChoice, optionalText, optionalWholeNumber} from '#web/fields'
 import type {Seat} from '../meeting/seat.store.ts'
 import type {UnansweredRemark} from '../minutes/minutes.store.ts'
@@ -60,7 +60,7 @@ export const voteFields = {
     {
       kind: 'radios',
       help: 'resolution.field.penaltyHelp',
-      options: plainOptions(penaltyChoices),
+      options: toUntranslatedOptions(penaltyChoices),
     },
     optionalChoice(penaltyChoices),
   ),

@@ -1,6 +1,6 @@
 import type {Deps} from '#core'
 import {conflict, orNotFound} from '#lib'
-import {noteLateEntry} from '#services/from-paper'
+import {logBackdatedActionForAuditors} from '#services/from-paper'
 import {type Ctx, field, type Routes, redirectAfterChange, translatorFor} from '#web'
 import {agendaItemPath} from '../agenda/agenda-item.ts'
 import {
@@ -66,7 +66,7 @@ export function resolutionRoutes(router: Routes, deps: Deps): void {
     model: async (record, {page}, ctx) => ({...(await page()), ...buildVoteFormHeader(record, translatorFor(ctx))}),
     async run(tx, {row, item}, {answers: rows, corrected, ...vote}) {
       const subjectId = await resolveAgendaItem(tx, row.id, item.id, vote)
-      await noteLateEntry(tx, deps, 'resolution-taken', {subjectId, unitId: row.unitId}, row.heldOn)
+      await logBackdatedActionForAuditors(tx, deps, 'resolution-taken', {subjectId, unitId: row.unitId}, row.heldOn)
       const answers = new Map(rows.flatMap(({key, answer}) => (answer ? [[key, answer]] : [])))
       return confirmMinutesByResolution(tx, deps, {meetingId: row.id, itemId: item.id, corrected, answers})
     },

@@ -1,7 +1,7 @@
 import {can} from '#core'
 import {type RuleSubject, readFilteredBatch, type Subject} from '#core/rules'
 import {pluckIds} from '#lib'
-import {meetingRuleTerms} from '../meeting/shares.ts'
+import {meetingRuleFunctions} from '../meeting/shares.ts'
 import {hasReducedQuorum} from '../room/sitting.ts'
 import {countDissentReasons, loadResolutionsForComplianceCheck} from './resolution.store.ts'
 import {resolutionSubject} from './resolution.ts'
@@ -60,7 +60,7 @@ const resolutionFacts: Subject = {
       label: {th: 'จำนวนกรรมการที่ไม่ถูกคัดค้าน', en: 'members who are not challenged'},
     },
   },
-  terms: meetingRuleTerms,
+  terms: meetingRuleFunctions,
 }
 
 /**

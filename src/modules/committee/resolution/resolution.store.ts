@@ -4,7 +4,7 @@ import {
   canSome,
   entity,
   type Reader,
-  type RecordBatch,
+  type RecordBatchSelector,
   readBatch,
   readInBatches,
   visible,
@@ -81,8 +81,11 @@ export const resolutionTasks = withEvents('resolutionTask', {
 export const listMeetingResolutions = (db: Reader, ability: Ability, meetingId: string): Promise<ResolutionTable[]> =>
   resolutions.all(db, ability).where('meetingId', '=', meetingId).execute()
 
-export const resolutionOfItem = (db: Reader, ability: Ability, itemId: string): Promise<ResolutionTable | undefined> =>
-  resolutions.all(db, ability).where('itemId', '=', itemId).executeTakeFirst()
+export const findAgendaItemResolution = (
+  db: Reader,
+  ability: Ability,
+  itemId: string,
+): Promise<ResolutionTable | undefined> => resolutions.all(db, ability).where('itemId', '=', itemId).executeTakeFirst()
 
 export const listResolutionBallots = (db: Reader, resolutionId: string): Promise<BallotTable[]> =>
   db.selectFrom('ballot').selectAll().where('resolutionId', '=', resolutionId).orderBy('id').execute()
@@ -106,7 +109,7 @@ async function resolutionNames(db: Reader, ids: string[]): Promise<Map<string, s
  * Loads a batch of resolutions for the compliance rules, with the item's title and the meeting details that determine
  * the quorum.
  */
-export function loadResolutionsForComplianceCheck(db: Reader, which: RecordBatch) {
+export function loadResolutionsForComplianceCheck(db: Reader, which: RecordBatchSelector) {
   const query = db
     .selectFrom('resolution')
     .innerJoin('agendaItem', 'agendaItem.id', 'resolution.itemId')

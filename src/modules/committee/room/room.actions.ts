@@ -4,7 +4,7 @@ import {conflict, invalidField, orNotFound, Refusal} from '#lib'
 import {field, type Input} from '#web'
 import {agendaItems, listAllAgendaItems} from '../agenda/agenda-item.store.ts'
 import {carryOverAgendaItems} from '../agenda/carry-over.ts'
-import {addConfirmationsToUpcomingMeetings} from '../agenda/confirmation-item.ts'
+import {addUnconfirmedMinutesToAgendas} from '../agenda/confirmation-item.ts'
 import {listItemRecusals} from '../agenda/recusal.store.ts'
 import {recusalMethods} from '../agenda/recusal.ts'
 import {committeeRequirementsOn} from '../committee/committee-kind.ts'
@@ -167,7 +167,7 @@ export async function endMeeting(tx: Tx, id: string): Promise<number> {
   const left = await deferUndecidedItems(tx, row)
   await recordAllDepartures(tx, room)
   await meetings.change(tx, row, {state: 'ended', endedAt: tx.now}, 'ended')
-  await addConfirmationsToUpcomingMeetings(tx, row)
+  await addUnconfirmedMinutesToAgendas(tx, row)
   return left
 }
 

@@ -1,7 +1,7 @@
 import {z} from 'zod'
 import type {Deps} from '#core'
 import {type Ctx, field, formGroup, getPageReader, type Routes, show, withdrawalButton} from '#web'
-import {choice, optionalText, requiredTickedIds} from '#web/fields'
+import {choice, optionalText, requiredCheckboxIdsSchema} from '#web/fields'
 import {agendaItemPath} from '../agenda/agenda-item.ts'
 import {listEarlierDiscussionNotes} from '../agenda/deferral.ts'
 import {buildConflictOfInterestNotice} from '../agenda/item-members.ts'
@@ -79,7 +79,7 @@ export function roomRoutes(router: Routes, deps: Deps): void {
   form('rollCall', {
     path: `${meetingRoute}/roll-call`,
     requireOpen: (row) => assertMeetingCanBeHeld(row, deps.clock.today()),
-    fields: {memberIds: field.custom({kind: 'checkboxes', label: 'room.people'}, requiredTickedIds())},
+    fields: {memberIds: field.custom({kind: 'checkboxes', label: 'room.people'}, requiredCheckboxIdsSchema())},
     async widgets(row, _, {state}) {
       return {
         memberIds: {options: buildMemberSelectOptions(listAbsentSeats(await loadLiveMeeting(deps, row, state.caller)))},

@@ -23,7 +23,7 @@ export const hasReducedQuorum = (
 ): boolean => qualifiesForReducedQuorum(row, committeeRequirementsOn(row.committeeKind, row.heldOn))
 
 /** Returns the attendance at a given moment. People who left later count as present. */
-export const attendanceAt = <R extends RoomAttendance>(room: R, at: string): R => ({
+export const getAttendanceAtTime = <R extends RoomAttendance>(room: R, at: string): R => ({
   ...room,
   stays: room.stays
     .filter(({arrivedAt, leftAt}) => arrivedAt <= at && (leftAt === null || leftAt >= at))
@@ -40,7 +40,7 @@ export function attendanceOfFinishedMeeting<R extends RoomAttendance>(
 ): {at: string; room: R} | null {
   const at = state === 'ended' ? openedAt : state === 'failed' ? endedAt : null
   if (at === null) return null
-  return {at, room: attendanceAt(room, at)}
+  return {at, room: getAttendanceAtTime(room, at)}
 }
 
 /**
@@ -92,7 +92,7 @@ export const parseItemAbsenteeIds = ({absentees}: Pick<AgendaItemTable, 'absente
 /** Returns the attendance during an item: as the secretary stated it, or else as it was when the item was closed. */
 export function attendanceDuringItem<R extends RoomAttendance>(room: R, item: ClosedItem): R {
   const absentees = parseItemAbsenteeIds(item)
-  if (absentees === null) return item.closedAt === null ? room : attendanceAt(room, item.closedAt)
+  if (absentees === null) return item.closedAt === null ? room : getAttendanceAtTime(room, item.closedAt)
   const stays = room.stays.filter(({memberId}) => !absentees.includes(memberId))
   return {...room, stays: stays.map((stay) => ({...stay, leftAt: null}))}
 }
@@ -152,7 +152,7 @@ type MeetingProceedings = RoomAttendance & {
 
 /** Who presided when the meeting began. */
 export function findPresiderAtMeetingStart(meeting: MeetingProceedings): Seat | null {
-  const participants = listParticipants(attendanceAt(meeting, meeting.row.openedAt ?? ''), [])
+  const participants = listParticipants(getAttendanceAtTime(meeting, meeting.row.openedAt ?? ''), [])
   const hasRecusal = (id: string) => meeting.recusals.some((each) => each.itemId === id && isRecusalActive(each))
   // When a meeting is recorded live, each election of a presiding member overwrites the previous one on the meeting's
   // row. The member who presided at the start is therefore read from the first agenda item discussed.

@@ -3,8 +3,8 @@
 
 import type {Translate} from '#core'
 import type {ExportCellValue} from '#lib/sheets'
-import type {Sheet} from '#services/lists'
-import {type PageReader, pageHead} from '#web'
+import type {SpreadsheetExport} from '#services/lists'
+import {type PageViewerContext, pageHead} from '#web'
 import {committeePath, committeesPath} from '../committee/committee.ts'
 import {countsAsMember} from '../committee/member.ts'
 import type {CommitteeTable} from '../tables.ts'
@@ -57,7 +57,7 @@ const percentage = (part: number, whole: number): number => (whole === 0 ? 0 : M
 
 function buildTables(
   {read, year, attendance}: CommitteeStatisticsData,
-  {today, t}: Pick<PageReader, 'today' | 't'>,
+  {today, t}: Pick<PageViewerContext, 'today' | 't'>,
 ): Table[] {
   const {meetings, items, resolutions, tasks} = read
   const nameOf = ({kind, part}: (typeof items)[number]) => t(kind ? `agenda.kind.${kind}` : `agenda.part.${part}`)
@@ -146,7 +146,7 @@ const buildSummary = ({read, year, unrecorded}: CommitteeStatisticsData, t: Tran
     .join(' ')
 
 /** Builds `/committees/:id/statistics`, a committee's statistics for one year. */
-export function statisticsPage(read: CommitteeStatisticsData, reader: PageReader) {
+export function statisticsPage(read: CommitteeStatisticsData, reader: PageViewerContext) {
   const {committee, year, years} = read
   const {t} = reader
   const path = statisticsPath(committee.id)
@@ -173,7 +173,7 @@ export function statisticsPage(read: CommitteeStatisticsData, reader: PageReader
 }
 
 /** Builds the printed statistics. The document is always in Thai, so `reader` must have a Thai translator. */
-export const buildPrintedCommitteeStatistics = (read: CommitteeStatisticsData, reader: PageReader) => ({
+export const buildPrintedCommitteeStatistics = (read: CommitteeStatisticsData, reader: PageViewerContext) => ({
   title: `${reader.t('committeeStatistics.title')} ${read.committee.name}`,
   crumbs: [],
   back: `${statisticsPath(read.committee.id)}?year=${read.year}`,
@@ -183,7 +183,7 @@ export const buildPrintedCommitteeStatistics = (read: CommitteeStatisticsData, r
   tables: buildTables(read, reader),
 })
 
-export function statisticsSheet(read: CommitteeStatisticsData, reader: PageReader): Sheet {
+export function statisticsSheet(read: CommitteeStatisticsData, reader: PageViewerContext): SpreadsheetExport {
   const {t} = reader
   const rows = buildTables(read, reader).flatMap((table) =>
     table.rows.flatMap(([first, ...cells]) =>

@@ -15,7 +15,7 @@ import {
   statisticsPage,
   statisticsSheet,
 } from './statistics.page.ts'
-import {earliestMeetingDatesSource, loadCommitteeYear, yearsOfMeetings} from './statistics.store.ts'
+import {earliestMeetingDatesSource, loadCommitteeYearData, yearsOfMeetings} from './statistics.store.ts'
 import {countMemberAttendance, statisticsPath} from './statistics.ts'
 
 const statisticsRoute = statisticsPath(':id')
@@ -49,7 +49,7 @@ async function readStatistics(ctx: Ctx, deps: Deps, t = translatorFor(ctx)): Pro
   const today = deps.clock.today()
   const requested = Number(ctx.query.year)
   const year = years.includes(requested) ? requested : (known.find(({held}) => held)?.year ?? meetingYearOf(today))
-  const read = await loadCommitteeYear(deps.db, ability, {committeeId: committee.id, year})
+  const read = await loadCommitteeYearData(deps.db, ability, {committeeId: committee.id, year})
   const seats = await listCommitteeSeats(deps.db, [committee.id])
   const attendance = countMemberAttendance(seats, read)
   const last = read.meetings.findLast(({state}) => state === 'ended')?.heldOn ?? today

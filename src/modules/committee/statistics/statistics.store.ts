@@ -26,7 +26,7 @@ export async function yearsOfMeetings(db: Reader, ability: Ability, committeeId:
   }))
 }
 
-export async function loadCommitteeYear(db: Reader, ability: Ability, {committeeId, year}: Year) {
+export async function loadCommitteeYearData(db: Reader, ability: Ability, {committeeId, year}: Year) {
   const ofYear = meetings(db, ability, committeeId).where('meeting.year', '=', year)
   const rows = await ofYear
     .select(['id', 'number', 'heldOn', 'state', 'members', 'present', 'noticeSentOn', 'openedAt'])
@@ -65,7 +65,7 @@ export async function loadCommitteeYear(db: Reader, ability: Ability, {committee
   }
 }
 
-export type CommitteeYearData = Awaited<ReturnType<typeof loadCommitteeYear>>
+export type CommitteeYearData = Awaited<ReturnType<typeof loadCommitteeYearData>>
 
 export const earliestMeetingDatesSource: RecordKeepingStartSource = {
   setting: 'records.committee',

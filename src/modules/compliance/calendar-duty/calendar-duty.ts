@@ -95,13 +95,13 @@ export const dutyPeriodId = (ownerId: string, startsOn: Day): string =>
 export const dutyPeriodFromId = (duty: CalendarDuty, id: string) =>
   dutyPeriodOnDate(duty, `${id.slice(0, 4)}-${id.slice(4, 6)}-01`)
 
-export function dutyRowDate(row: CalendarDutyRecord): Day | null {
+export function getCalendarDutyRecordDate(row: CalendarDutyRecord): Day | null {
   if (!('day' in row)) return fiscalYearStart(row.fiscalYear)
   return row.day && row.forYear ? fiscalYearStart(row.forYear) : row.day
 }
 
 export function isRowInPeriod({startsOn, endsOn}: DutyPeriod, row: CalendarDutyRecord): boolean {
-  const day = dutyRowDate(row)
+  const day = getCalendarDutyRecordDate(row)
   return day !== null && startsOn <= day && day <= endsOn
 }
 
@@ -109,7 +109,7 @@ export function isRowInPeriod({startsOn, endsOn}: DutyPeriod, row: CalendarDutyR
  * Declares the data that the compliance rules need for a duty that is fulfilled by doing one thing, such as a yearly
  * review: the date from which the deadline is calculated, and the date on which the duty was performed.
  */
-export const defineOneStepDutySubject = (name: string, label: Bilingual): Subject => ({
+export const defineSingleActionDutyFacts = (name: string, label: Bilingual): Subject => ({
   name,
   label,
   facts: {

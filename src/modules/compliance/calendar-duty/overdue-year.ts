@@ -1,7 +1,7 @@
 import type {Deps} from '#core'
 import {type Day, fiscalYearOf} from '#thai'
 import {currentRuleCatalogue} from '../catalogue.ts'
-import {lawNumbers} from '../number-in-force.ts'
+import {loadRuleParametersAndEvaluator} from '../number-in-force.ts'
 import {listRuleSubjects} from '../rule-subject.ts'
 import {dutyPeriodFromId} from './calendar-duty.ts'
 
@@ -16,7 +16,7 @@ export type YearlyDutyRef = {rule: string; ownerId: string}
  * from stored results, so the answer does not depend on whether a check has run.
  */
 export async function oldestOverdueYear(deps: Deps, owed: YearlyDutyRef, day: Day): Promise<number | null> {
-  const {evaluate} = await lawNumbers(deps, owed.rule)
+  const {evaluate} = await loadRuleParametersAndEvaluator(deps, owed.rule)
   const overdue = (await readYears(deps, owed)).find(
     ({year, facts}) => year < fiscalYearOf(day) && facts.doneOn === null && evaluate(facts, day).outcome === 'breached',
   )

@@ -11,7 +11,7 @@ import {
   type DutyPeriod,
   dutyPeriodId,
   dutyPeriodOnDate,
-  dutyRowDate,
+  getCalendarDutyRecordDate,
   isRowInPeriod,
 } from './calendar-duty.ts'
 
@@ -91,7 +91,7 @@ export async function listDutyPeriodsToCheck(
   for (const owner of owners) {
     const rows = await duty.rows(db, owner.id)
     if (!isInUse && rows.length === 0) continue
-    const recorded = rows.flatMap((row) => dutyRowDate(row) ?? [])
+    const recorded = rows.flatMap((row) => getCalendarDutyRecordDate(row) ?? [])
     const since = owner.openedOn && owner.openedOn > beginsOn ? owner.openedOn : beginsOn
     const horizon = addMonths(day, monthsAhead)
     for (const period of periodsBetween(duty, [addYears(beginsOn, -1), horizon, ...recorded])) {
@@ -114,12 +114,16 @@ export async function listDutyPeriodsToCheck(
  * Returns the IDs of the duty periods whose results a record's page shows: a yearly record's own period, or else the
  * current and the previous period.
  */
-export async function listPagePeriodIds({db, clock}: Deps, duty: CalendarDuty, pageId: string): Promise<string[]> {
+export async function listDisplayedDutyPeriodIds(
+  {db, clock}: Deps,
+  duty: CalendarDuty,
+  pageId: string,
+): Promise<string[]> {
   const present = dutyPeriodOnDate(duty, clock.today()).startsOn
   for (const owner of await selectDutyOwners(db, duty).select('id').execute()) {
     const row = (await duty.rows(db, owner.id)).find(({id}) => id === pageId)
     if (!row && owner.id !== pageId) continue
-    const own = row && duty.recordHref !== undefined && dutyRowDate(row)
+    const own = row && duty.recordHref !== undefined && getCalendarDutyRecordDate(row)
     return (own ? [own] : [addDays(present, -1), present]).map((day) =>
       dutyPeriodId(owner.id, dutyPeriodOnDate(duty, day).startsOn),
     )

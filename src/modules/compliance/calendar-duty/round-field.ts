@@ -6,13 +6,13 @@ import {type Ctx, field, parseQueryParams, withQuery} from '#web'
 import {optionalThaiDate} from '#web/fields'
 import type {IntervalOccurrence} from './intervals.ts'
 
-export type DutyRound = IntervalOccurrence & {dueOn: Day | null}
+export type DutyOccurrenceWithDueDate = IntervalOccurrence & {dueOn: Day | null}
 
 /**
  * The field that selects a round of a recurring duty. Forms must name it `roundCountsFrom`. Its value is the date from
  * which the chosen round counts.
  */
-export const dutyRoundField = field.custom<Day | null>(
+export const recurringDutyRoundField = field.custom<Day | null>(
   {
     kind: 'select',
     label: 'calendarDuty.round.label',
@@ -27,7 +27,8 @@ export const dutyRoundField = field.custom<Day | null>(
  * Returns the rounds of a repeating duty that have not been fulfilled yet. The period before the office's records begin
  * is not a round, and is excluded.
  */
-const unansweredRounds = (rounds: readonly DutyRound[]) => rounds.filter(({act, name, dueOn}) => !act && name && dueOn)
+const unansweredRounds = (rounds: readonly DutyOccurrenceWithDueDate[]) =>
+  rounds.filter(({act, name, dueOn}) => !act && name && dueOn)
 
 /**
  * Builds the options for choosing an unfulfilled round of a repeating duty, or hides the field if there is no choice to
@@ -35,7 +36,11 @@ const unansweredRounds = (rounds: readonly DutyRound[]) => rounds.filter(({act, 
  * @param stored when correcting an entry, the start date of the round chosen before. It stays selectable even if no
  * round starts on that date any more.
  */
-export function buildDutyRoundSelect(rounds: readonly DutyRound[], t: Translate, stored: Day | null = null) {
+export function buildUnfulfilledDutyRoundDropdown(
+  rounds: readonly DutyOccurrenceWithDueDate[],
+  t: Translate,
+  stored: Day | null = null,
+) {
   const options = unansweredRounds(rounds).map(({key, countsFrom, dueOn}) => ({
     value: countsFrom,
     label: t('calendarDuty.round.option', {number: key, day: dueOn ?? ''}),
@@ -49,7 +54,7 @@ export function buildDutyRoundSelect(rounds: readonly DutyRound[], t: Translate,
 export const addDutyRoundToPath = (path: string, occurrence: string): string => withQuery(path, {round: occurrence})
 
 /** Preselects the round that the query parameter `round` names, if that round is still unanswered. */
-export function preselectDutyRoundFromQuery(rounds: readonly DutyRound[], ctx: Ctx) {
+export function preselectDutyRoundFromQuery(rounds: readonly DutyOccurrenceWithDueDate[], ctx: Ctx) {
   const {round} = parseQueryParams(ctx)
   return {roundCountsFrom: unansweredRounds(rounds).find(({key}) => key === round)?.countsFrom ?? null}
 }

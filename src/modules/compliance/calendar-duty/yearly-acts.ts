@@ -36,14 +36,18 @@ export function groupCompletionsByFiscalYear<Act extends YearlyDutyCompletion>(
 export const fiscalYearsBetween = (first: Day, last: Day): number[] =>
   Array.from({length: fiscalYearOf(last) - fiscalYearOf(first) + 1}, (_, index) => fiscalYearOf(first) + index)
 
-export type YearlyRecords = {acts: readonly YearlyDutyCompletion[]; recordsBeginOn: Day | null; today: Day}
+export type YearlyDutyCompletionHistory = {
+  acts: readonly YearlyDutyCompletion[]
+  recordsBeginOn: Day | null
+  today: Day
+}
 
 /**
  * Whether a past year's duty may have been performed before the office began keeping records in Mukda, so that a
  * missing entry proves nothing. Returns false if there is an entry from before that year, because the office has then
  * evidently entered its older records.
  */
-export function mayPredateRecords({acts, recordsBeginOn, today}: YearlyRecords, year: number): boolean {
+export function mayPredateRecords({acts, recordsBeginOn, today}: YearlyDutyCompletionHistory, year: number): boolean {
   const startsOn = fiscalYearStart(year)
   if (recordsBeginOn === null || recordsBeginOn <= startsOn || today <= fiscalYearEnd(year)) return false
   return !hasActBefore(acts, year)
@@ -59,7 +63,7 @@ const hasActBefore = (acts: readonly YearlyDutyCompletion[], year: number): bool
  * performance may predate the office's records, the deadline runs from the day before the records begin. Catching up on
  * a missed year therefore never moves a deadline.
  */
-export function createYearlyDutyDateLookup(records: YearlyRecords, owedYears: readonly number[]) {
+export function createYearlyDutyDateLookup(records: YearlyDutyCompletionHistory, owedYears: readonly number[]) {
   const {acts, recordsBeginOn} = records
   const byYear = groupCompletionsByFiscalYear(
     acts,

@@ -15,11 +15,11 @@ import {buildNewRuleFields, importRuleFields} from './change.fields.ts'
 import {ruleChangesCrumbs} from './change.page.ts'
 import {
   buildRuleFromPattern,
-  isDatePattern,
+  isDateBasedRuleTemplate,
   listDateFacts,
+  listFactsForRuleTemplate,
   listRuleScopeOptions,
-  listTestableFacts,
-  rulePatterns,
+  ruleTemplateKinds,
   subjectSupportsPattern,
 } from './patterns.ts'
 import {findFailingCases, parseUploadedRule} from './rule-files.ts'
@@ -45,7 +45,7 @@ function listEligibleSubjects({state: {caller}}: Ctx, deps: Deps) {
 
 async function chosenPattern(ctx: Ctx, deps: Deps) {
   const subject = listEligibleSubjects(ctx, deps).find(({name}) => name === ctx.params.subject)
-  const pattern = rulePatterns.find((each) => each === ctx.params.pattern)
+  const pattern = ruleTemplateKinds.find((each) => each === ctx.params.pattern)
   if (!subject || !pattern || !subjectSupportsPattern(subject, pattern)) throw notFound()
   return {subject, pattern, ...(await requireRuleEditor(ctx, deps, subject.name))}
 }
@@ -106,7 +106,7 @@ export function addRuleRoutes(router: Routes, deps: Deps): void {
         label: `${fact.label[lang]} · ${formatFactValue(value, lang, fact)}`,
       }))
       return {
-        fact: optionsOf(listTestableFacts(subject, pattern)),
+        fact: optionsOf(listFactsForRuleTemplate(subject, pattern)),
         since: optionsOf(listDateFacts(subject)),
         only: {options: only},
       }
@@ -123,7 +123,7 @@ export function addRuleRoutes(router: Routes, deps: Deps): void {
       const failed = await findFailingCases(shipped, readOneRule(shipped, file.id, file, cases), translatorFor(ctx))
       const fieldOf = (at: number) =>
         input.examples[at]
-          ? `${input.examples[at].key}-${isDatePattern(chosen.pattern) ? 'laterDay' : 'value'}`
+          ? `${input.examples[at].key}-${isDateBasedRuleTemplate(chosen.pattern) ? 'laterDay' : 'value'}`
           : 'limit'
       if (failed.length > 0) throw invalid(failed.map(({at, message}) => ({field: fieldOf(at), message})))
       return draftRuleChange(tx, deps, {
@@ -176,7 +176,7 @@ async function showPatterns(ctx: Ctx, deps: Deps): Promise<void> {
     .filter(({name}) => canEditRules(name))
     .map((subject) => ({
       name: subject.label[ctx.state.lang],
-      patterns: rulePatterns
+      patterns: ruleTemplateKinds
         .filter((pattern) => subjectSupportsPattern(subject, pattern))
         .map((pattern) => ({
           label: t(`ruleChange.pattern.${pattern}.name`),

@@ -4,21 +4,21 @@ import {CatalogueError, type Facts, type Rule, type RuleCase, type RuleFile, typ
 import {
   type Catalogue,
   computeJsonFingerprint,
-  conditionsFingerprint,
+  computeRuleConditionsFingerprint,
   equivalentRuleFingerprints,
   evaluateCompiledRule,
-  isBreachOfPracticeOnly,
+  isBreachWithoutLegalViolation,
   listRulePeriods,
   readOneRule,
   upgradeRuleFile,
 } from '#core/rules/engine'
 import {invalidField, type Problem, pluckIds, Refusal} from '#lib'
-import {addDays, type Day, shippedCalendar} from '#thai'
+import {addDays, buildDefaultHolidayCalendar, type Day} from '#thai'
 import {snapshotFacts} from '../recheck-date.ts'
 import {parseRuleEdit, type RuleEdit, withoutRevokedChanges} from './change.ts'
 import type {AppliedRuleChange} from './office-law.ts'
 
-export type OfficeCatalogue = Catalogue & {
+export type OfficeRuleCatalogue = Catalogue & {
   /** A fingerprint that changes whenever the rules change. */
   stamp: string
   /** The approved changes that could not be applied, keyed by change ID, with the reasons. */
@@ -50,7 +50,7 @@ export function applyRuleChanges(
   shipped: Catalogue,
   approved: readonly AppliedRuleChange[],
   today: Day,
-): OfficeCatalogue {
+): OfficeRuleCatalogue {
   const rules = new Map(shipped.rules)
   const broken = new Map<string, readonly Problem[]>()
   for (const change of withoutRevokedChanges(approved)) {
@@ -151,8 +151,8 @@ export function upgradeImportedRule(shipped: Catalogue, file: RuleFile): Rule | 
  * parameters by name, so an import may change only values and dates.
  */
 function hasSameConditions(shipped: RuleFile, other: RuleFile): boolean {
-  const accepted = shipped.versions.map((version) => conditionsFingerprint(shipped.subject, version))
-  return other.versions.every((version) => accepted.includes(conditionsFingerprint(other.subject, version)))
+  const accepted = shipped.versions.map((version) => computeRuleConditionsFingerprint(shipped.subject, version))
+  return other.versions.every((version) => accepted.includes(computeRuleConditionsFingerprint(other.subject, version)))
 }
 
 function versionOn({versions}: RuleFile, day: Day) {
@@ -207,14 +207,14 @@ const changedOutcomeSuffix = ' (ผลเปลี่ยนตามที่ส
 function withUpdatedCases(rule: Rule): Rule {
   const periods = listRulePeriods(rule, [])
   const cases = rule.cases.map((one): RuleCase => {
-    const snapshot = snapshotFacts(rule.subject, one.facts as Facts, one.asOf, shippedCalendar())
+    const snapshot = snapshotFacts(rule.subject, one.facts as Facts, one.asOf, buildDefaultHolidayCalendar())
     if (!snapshot) return one
     const found = evaluateCompiledRule(rule, periods, snapshot)
     const actual = {
       expect: found.outcome,
       dueOn: found.dueOn,
       nextOn: found.nextOn,
-      missed: isBreachOfPracticeOnly(rule, found),
+      missed: isBreachWithoutLegalViolation(rule, found),
     }
     const holds = Object.entries(actual).every(([name, value]) => [undefined, value].includes(Reflect.get(one, name)))
     return holds ? one : {...one, ...actual, name: one.name.replace(changedOutcomeSuffix, '') + changedOutcomeSuffix}

@@ -33,8 +33,8 @@ import {
   isRuleChangeOpen,
   parseChangeSummary,
   type RuleEdit,
+  ruleChangeApprovalKey,
   ruleChangeImpactJobName,
-  ruleChangeMatter,
   withoutRevokedChanges,
 } from './change.ts'
 import {recalculateChangeImpact} from './impact.actions.ts'
@@ -118,7 +118,7 @@ export async function proposeRuleChange(tx: Tx, deps: Deps, id: string, input: A
   )
   const impactCount = counts.reduce((sum, {count}) => sum + Number(count), 0)
   await ruleChanges.change(tx, change, {state: 'proposed', impactOn, impactCount, removes}, 'proposed')
-  return submitForApproval(tx, deps, {matter: ruleChangeMatter, subjectId: id, ...input})
+  return submitForApproval(tx, deps, {matter: ruleChangeApprovalKey, subjectId: id, ...input})
 }
 
 /**

@@ -3,8 +3,14 @@ import {requiredScansField} from '#services/from-paper'
 import {arabicDigits} from '#thai'
 import {field} from '#web'
 import {choice, optionalChoice, requiredText} from '#web/fields'
-import {isSwitchParameter} from '../office-parameter.actions.ts'
-import {isDatePattern, listDateFacts, listRuleScopeOptions, listTestableFacts, type RulePattern} from './patterns.ts'
+import {isYesNoRuleParameter} from '../office-parameter.actions.ts'
+import {
+  isDateBasedRuleTemplate,
+  listDateFacts,
+  listFactsForRuleTemplate,
+  listRuleScopeOptions,
+  type RuleTemplateKind,
+} from './patterns.ts'
 
 const optional = {optional: true} as const
 
@@ -18,7 +24,7 @@ export const isInRange = (value: number, {min, max, isWhole}: ParameterRange): b
  * the new value must match the old one in type and magnitude.
  */
 export function allowedParameterRange(name: string, old: number): ParameterRange {
-  if (isSwitchParameter(name)) return {min: 0, max: 1, isWhole: true}
+  if (isYesNoRuleParameter(name)) return {min: 0, max: 1, isWhole: true}
   const isWhole = Number.isInteger(old) && !/percent|score|^(maximum|minimum)$/i.test(name)
   return {
     min: old > 0 && !/^(maximum|minimum)$/.test(name) ? (isWhole ? 1 : 0.01) : 0,
@@ -105,7 +111,7 @@ export const changeParametersFields = {
   ...wording,
 }
 
-export const endRuleFields = {
+export const ruleTerminationFields = {
   fromDay: field.date({label: 'ruleChange.field.endsFrom'}),
   reason: changeReasonField,
   scans: optionalScans,
@@ -126,14 +132,17 @@ const limits = {
 
 const namesOf = (facts: [string, unknown][]) => facts.map(([name]) => name)
 
-export function buildNewRuleFields(subject: Subject, pattern: RulePattern) {
+export function buildNewRuleFields(subject: Subject, pattern: RuleTemplateKind) {
   const label = (name: string) => `ruleChange.pattern.${pattern}.${name}`
   const days = namesOf(listDateFacts(subject))
   const only = listRuleScopeOptions(subject).map(({key}) => key)
   const example = (key: string) => ({values: {example: key}})
   return {
     title: wording.title,
-    fact: field.custom({kind: 'select', label: label('fact')}, choice(namesOf(listTestableFacts(subject, pattern)))),
+    fact: field.custom(
+      {kind: 'select', label: label('fact')},
+      choice(namesOf(listFactsForRuleTemplate(subject, pattern))),
+    ),
     limit: numberField(limits[pattern], {label: label('limit')}),
     since: field.custom<string | null>(
       pattern === 'within' ? {kind: 'select', label: label('since')} : {kind: 'select', help: true, ...optional},
@@ -145,7 +154,7 @@ export function buildNewRuleFields(subject: Subject, pattern: RulePattern) {
       keys: ['met', 'breached'],
       nameOf: (name, key) => `${key}-${name}`,
       fieldsOf: (key): Record<string, field.Field> =>
-        isDatePattern(pattern)
+        isDateBasedRuleTemplate(pattern)
           ? {
               day: field.date({label: label('day'), ...example(key)}),
               laterDay: field.date({label: label('laterDay'), ...example(key)}),

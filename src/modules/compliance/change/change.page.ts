@@ -11,7 +11,7 @@ import {currentRuleCatalogue, withRulesForImpactPreview} from '../catalogue.ts'
 import {loadOfficeParameters} from '../office-parameter.store.ts'
 import {resultsPageSize} from '../result-list.ts'
 import {buildResultViewContext, canSeeRuleValues, resultRecordHref} from '../result-view.ts'
-import {isPracticeDepartureTestCase} from '../rule.page.ts'
+import {isPracticeOnlyBreachCase} from '../rule.page.ts'
 import {formatRuleCaseFacts, parameterLabel} from '../text.ts'
 import {buildVisibleResultsCondition} from '../visible-results.store.ts'
 import {changesOfRule, countRuleChangeImpactByOutcome, listRuleChangeImpactRows} from './change.store.ts'
@@ -130,7 +130,7 @@ export async function ruleChangePage(ctx: Ctx, deps: Deps, change: RuleChangeTab
         ? after.cases.filter(isNewCase).map((each) => ({
             name: each.name,
             facts: formatRuleCaseFacts(after, each, lang),
-            outcome: toDisplayedOutcome(each.expect, isPracticeDepartureTestCase(after, each)),
+            outcome: toDisplayedOutcome(each.expect, isPracticeOnlyBreachCase(after, each)),
           }))
         : [],
     files: await listFileViews(deps, 'RuleChange', id, t),

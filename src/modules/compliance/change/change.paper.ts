@@ -3,10 +3,10 @@ import {loadUnitDirectoryOnDate} from '#modules/personnel'
 import {
   type ApprovalKind,
   assessDutyWaiverConflictOfInterest,
+  buildLabelledDocumentBlocks,
   createSubmittedNameLookup,
   type DocumentBlock,
   documentCell,
-  labelledBlocks,
   requestDocumentName,
   textBlock,
 } from '#services/approvals'
@@ -16,7 +16,7 @@ import {compliancePaths} from '../addresses.ts'
 import {formatResultKey} from '../follow-up/follow-up.ts'
 import {applyRuleChangeDecision, proposeRuleChange, reopenRuleChange} from './change.actions.ts'
 import {ruleChangeById, ruleChanges} from './change.store.ts'
-import {type BreachRemovedByChange, parseChangeSummary, parseRemovedBreaches, ruleChangeMatter} from './change.ts'
+import {type BreachRemovedByChange, parseChangeSummary, parseRemovedBreaches, ruleChangeApprovalKey} from './change.ts'
 import {calculateCurrentImpact} from './impact.actions.ts'
 
 /**
@@ -77,14 +77,14 @@ export const ruleChangeApproval: ApprovalKind = {
     // A draft shows no figures, because the impact is recalculated on submission.
     const isDraft = change.state === 'draft'
     const body = buildBodyFromStandardWording({
-      kind: requestDocumentName(ruleChangeMatter),
+      kind: requestDocumentName(ruleChangeApprovalKey),
       unitId,
       shipped: defaultRequestBody,
       required: {
         ประเภทการเปลี่ยนแปลง: kind,
         ชื่อเกณฑ์: title,
         รายละเอียดการเปลี่ยนแปลง: lines.map(textBlock),
-        เหตุผล: labelledBlocks('เหตุผล', change.reason),
+        เหตุผล: buildLabelledDocumentBlocks('เหตุผล', change.reason),
         วันที่ทดลองตรวจ: formatDay(impactOn, 'th', 'long'),
         จำนวนรายการที่เปลี่ยน: isDraft ? '(คำนวณเมื่อเสนอ)' : formatNumber(impactCount ?? 0),
         รายการที่พ้นจากการนับ: isDraft ? [] : removedBlocks(parseRemovedBreaches(change), change.keeper, missedLabel),

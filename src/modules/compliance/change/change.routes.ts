@@ -2,7 +2,7 @@ import {type Ability, canSome, type Deps} from '#core'
 import {conflict, notFound} from '#lib'
 import {buildProposalForm, requestDocumentName} from '#services/approvals'
 import {buildDraftLinksNotice} from '#services/documents'
-import {listRoutes, plainList} from '#services/lists'
+import {defineSimpleListPage, listRoutes} from '#services/lists'
 import {formGroup, loadById, type Routes} from '#web'
 import {complianceCrumbs, compliancePaths} from '../addresses.ts'
 import {currentRuleCatalogue} from '../catalogue.ts'
@@ -12,7 +12,7 @@ import {changeReasonField} from './change.fields.ts'
 import {ruleChangeBadge, ruleChangePage, ruleChangesCrumbs} from './change.page.ts'
 import {ruleChangeApproval} from './change.paper.ts'
 import {changesOfRule, ruleChanges} from './change.store.ts'
-import {parseChangeSummary, ruleChangeMatter, withoutRevokedChanges} from './change.ts'
+import {parseChangeSummary, ruleChangeApprovalKey, withoutRevokedChanges} from './change.ts'
 import {editRuleRoutes} from './edit.routes.ts'
 import {rulesToReviewList} from './review.ts'
 import {buildRulesZip} from './rule-files.ts'
@@ -24,7 +24,7 @@ const canReadChanges = (ability: Ability) => canSome(ability, 'read', 'RuleChang
 const canEditChanges = (ability: Ability) => canSome(ability, 'edit', 'RuleChange')
 
 const changeList = (deps: Deps) =>
-  plainList(deps, {
+  defineSimpleListPage(deps, {
     path: compliancePaths.changes,
     messages: 'ruleChange',
     lead: 'ruleChange.lead',
@@ -93,7 +93,7 @@ export function ruleChangeRoutes(router: Routes, deps: Deps): void {
     widgets: () => ({proposedOn: null}),
     page: ({id, state, impactOn}, t) => ({
       callout:
-        state === 'draft' && impactOn ? buildDraftLinksNotice(t, requestDocumentName(ruleChangeMatter), id) : null,
+        state === 'draft' && impactOn ? buildDraftLinksNotice(t, requestDocumentName(ruleChangeApprovalKey), id) : null,
     }),
     run: (tx, {id}, input) => proposeRuleChange(tx, deps, id, input),
   })

@@ -1,6 +1,6 @@
 import type {Expression, SqlBool} from 'kysely'
 import {buildNameLookup, cachedQuery, entity, type Reader, rowById, visible, type Writer} from '#core'
-import {requestRecordInCondition} from '#services/approvals'
+import {buildRequestRecordIdFilter} from '#services/approvals'
 import {compliancePaths} from '../addresses.ts'
 import {parseChangeSummary} from './change.ts'
 import type {RuleImpactTable} from './tables.ts'
@@ -15,7 +15,7 @@ export const ruleChanges = entity('ruleChange', {
     table: 'rule_change',
     href: compliancePaths.change,
     ownRequests: (db, ability) =>
-      requestRecordInCondition(
+      buildRequestRecordIdFilter(
         db
           .selectFrom('ruleChange')
           .select('id')

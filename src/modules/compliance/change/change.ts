@@ -4,7 +4,7 @@ import {readJson} from '#lib'
 import type {Day, Lang} from '#thai'
 import type {RuleChangeTable} from './tables.ts'
 
-export const ruleChangeMatter = 'rule-change'
+export const ruleChangeApprovalKey = 'rule-change'
 export const ruleChangeImpactJobName = 'compliance.impact'
 
 export type RuleEdit =

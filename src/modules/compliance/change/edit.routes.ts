@@ -12,8 +12,8 @@ import {
   buildParameterValueFields,
   changeParametersFields,
   confirmRuleFields,
-  endRuleFields,
   latestNumericParameters,
+  ruleTerminationFields,
 } from './change.fields.ts'
 import {changesOfRule} from './change.store.ts'
 import {isRuleChangeOpen, type RuleEdit} from './change.ts'
@@ -132,7 +132,7 @@ export function editRuleRoutes(router: Routes, deps: Deps): void {
   form('end', {
     ...drafting,
     path: `${ruleRoute}/end`,
-    fields: endRuleFields,
+    fields: ruleTerminationFields,
     run: (tx, record, input) => draft(tx, record, {kind: 'end'}, input),
   })
 }

@@ -12,12 +12,12 @@ import {
   type CheckContext,
   type CheckOptions,
   isCheckAborted,
-  isolateSecretCounts,
   loadFactsForCheck,
   resultsPerTransaction,
+  withSeparateCountersIfSecret,
 } from '../check-steps.ts'
 import {evaluateOutcomeOnly, evaluateRecords} from '../evaluate-records.ts'
-import {periodsByRule} from '../law.ts'
+import {buildValidityPeriodsByRule} from '../law.ts'
 import {maxLabelLength, occurrenceKey, type RecordToEvaluate, splitByOccurrence} from '../occurrences.ts'
 import {snapshotFacts} from '../recheck-date.ts'
 import {actionableOutcomes} from '../result.ts'
@@ -70,7 +70,11 @@ async function* streamImpactRows(check: CheckContext, change: RuleChangeTable): 
   const trial = withTrialRuleChange(deps, change)
   const catalogue = currentRuleCatalogue(trial)
   const before = {...check, asOf: trial.officeLaw.today}
-  const after = {...before, catalogue, periods: periodsByRule([...catalogue.rules.values()], check.numbers)}
+  const after = {
+    ...before,
+    catalogue,
+    periods: buildValidityPeriodsByRule([...catalogue.rules.values()], check.numbers),
+  }
   for (const ruleSubject of check.subjects) {
     if (
       ![before, after].some((law) =>
@@ -89,7 +93,7 @@ async function* streamImpactRows(check: CheckContext, change: RuleChangeTable): 
         ...row,
       }))
       if (rows.length > 0) yield rows
-      await advanceCheckProgress(isolateSecretCounts(check, ruleSubject), records.length)
+      await advanceCheckProgress(withSeparateCountersIfSecret(check, ruleSubject), records.length)
       if (records.length < resultsPerTransaction) break
       last = records.at(-1)?.id ?? null
     }

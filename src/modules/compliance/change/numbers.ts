@@ -1,7 +1,7 @@
 // Changes to a rule's numeric parameters. A value from a legal text needs a second person's approval, and an
 // office-defined value is set directly by the responsible role.
 import {can, type Deps, type Tx} from '#core'
-import {isUnconfirmedCertainty, type Rule} from '#core/rules'
+import {isLegalBasisUnconfirmed, type Rule} from '#core/rules'
 import {conflict, type Message, type Problem} from '#lib'
 import {validateSettingPeriod} from '#services/settings'
 import {arabicDigits, type Day} from '#thai'
@@ -9,7 +9,12 @@ import type {Ctx, Input} from '#web'
 import {buildFieldError} from '#web/fields'
 import {listUnusualValueWarnings, setOfficeParameter} from '../office-parameter.actions.ts'
 import {listParameterHistory} from '../office-parameter.store.ts'
-import {findOfficeValueOn, findRuleSetting, isSettingFixedOn, resolveParameterPeriods} from '../office-parameter.ts'
+import {
+  findOfficeParameterOnDate,
+  findRuleSetting,
+  isSettingLockedOnDate,
+  resolveParameterPeriods,
+} from '../office-parameter.ts'
 import {listRuleSubjects} from '../rule-subject.ts'
 import {type changeParametersFields, type confirmRuleFields, latestNumericParameters} from './change.fields.ts'
 import {toBilingualRuleWording} from './rule-ownership.ts'
@@ -28,7 +33,7 @@ export const parameterValuesOnDate = ({rule, rows}: RuleParameterContext, day: D
   Object.fromEntries(
     Object.entries(latestNumericParameters(rule)).map(([name, shipped]) => [
       name,
-      findOfficeValueOn(resolveParameterPeriods(rows), {rule, name, shipped}, day)?.value ?? shipped,
+      findOfficeParameterOnDate(resolveParameterPeriods(rows), {rule, name, shipped}, day)?.value ?? shipped,
     ]),
   )
 
@@ -60,7 +65,7 @@ export function validateParameterChange(input: Partial<ParametersInput>, record:
   const wrong = validateSettingPeriod(fromDay, to, record.today)
   const fixed = changed.filter(({key}) => {
     const setting = findRuleSetting(record.rule, key, fromDay)
-    return !record.maySet || !setting || isSettingFixedOn(setting, fromDay)
+    return !record.maySet || !setting || isSettingLockedOnDate(setting, fromDay)
   })
   return [
     same,
@@ -117,7 +122,7 @@ export async function setOfficeDefinedValues(
  */
 export function mergeConfirmedValues(rule: Rule, answers: Input<typeof confirmRuleFields>['sources']) {
   const numbers = {...rule.citation.numbers}
-  const wasRead = !isUnconfirmedCertainty(rule.citation.certainty)
+  const wasRead = !isLegalBasisUnconfirmed(rule.citation.certainty)
   for (const {key, source} of answers) {
     if (source === null && wasRead) continue
     const value = latestNumericParameters(rule)[key] ?? 0

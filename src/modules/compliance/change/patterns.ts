@@ -11,8 +11,8 @@ import {
 } from '#core/rules'
 import {addDays, addMonths, type Day} from '#thai'
 
-export const rulePatterns = ['within', 'at-most', 'at-least', 'every'] as const
-export type RulePattern = (typeof rulePatterns)[number]
+export const ruleTemplateKinds = ['within', 'at-most', 'at-least', 'every'] as const
+export type RuleTemplateKind = (typeof ruleTemplateKinds)[number]
 
 export const parameterNameByRulePattern = {
   within: 'days',
@@ -21,7 +21,8 @@ export const parameterNameByRulePattern = {
   every: 'months',
 } as const
 
-export const isDatePattern = (pattern: RulePattern): boolean => pattern === 'within' || pattern === 'every'
+export const isDateBasedRuleTemplate = (pattern: RuleTemplateKind): boolean =>
+  pattern === 'within' || pattern === 'every'
 
 const factsWhere = ({facts}: Subject, fits: (fact: Fact) => boolean) =>
   Object.entries(facts).filter(([, fact]) => !fact.confidential && !fact.ofOccurrence && fits(fact))
@@ -32,13 +33,15 @@ export const listDateFacts = (subject: Subject) => factsWhere(subject, ({type}) 
  * Lists the facts that a rule of this pattern can test. Planned dates are excluded, because they do not show that
  * anything was done.
  */
-export const listTestableFacts = (subject: Subject, pattern: RulePattern) =>
+export const listFactsForRuleTemplate = (subject: Subject, pattern: RuleTemplateKind) =>
   factsWhere(subject, (fact) =>
-    isDatePattern(pattern) ? fact.type === 'date' && !fact.plan : fact.type === 'int' || fact.type === 'number',
+    isDateBasedRuleTemplate(pattern)
+      ? fact.type === 'date' && !fact.plan
+      : fact.type === 'int' || fact.type === 'number',
   )
 
-export const subjectSupportsPattern = (subject: Subject, pattern: RulePattern): boolean =>
-  listTestableFacts(subject, pattern).length > 0 && (pattern !== 'within' || listDateFacts(subject).length > 1)
+export const subjectSupportsPattern = (subject: Subject, pattern: RuleTemplateKind): boolean =>
+  listFactsForRuleTemplate(subject, pattern).length > 0 && (pattern !== 'within' || listDateFacts(subject).length > 1)
 
 /** The values to which a rule can be limited, such as one kind of staff. */
 export const listRuleScopeOptions = (subject: Subject) =>
@@ -73,7 +76,7 @@ export type RulePatternInput = {
 
 const isKnownCondition = (fact: string) => ({fact, operator: 'known', value: true})
 
-function conditions(pattern: RulePattern, {fact, since}: RulePatternInput) {
+function conditions(pattern: RuleTemplateKind, {fact, since}: RulePatternInput) {
   const name = parameterNameByRulePattern[pattern]
   const time = {than: pattern === 'within' ? since : fact, [name]: name}
   const inTime = (day: string) => ({fact: day, operator: 'onOrBefore', value: {fact: 'later', params: time}})
@@ -83,7 +86,7 @@ function conditions(pattern: RulePattern, {fact, since}: RulePatternInput) {
   return {requires: {all: [{fact, operator, value: {parameter: name}}]}}
 }
 
-function wording(pattern: RulePattern, subject: Subject, {fact, since, only}: RulePatternInput) {
+function wording(pattern: RuleTemplateKind, subject: Subject, {fact, since, only}: RulePatternInput) {
   const label = subject.facts[fact]?.label
   const from = subject.facts[since ?? '']?.label
   const demand = {
@@ -114,9 +117,9 @@ function wording(pattern: RulePattern, subject: Subject, {fact, since, only}: Ru
 }
 
 /** The last value or day that meets the rule, and the first that does not. */
-function boundaryExamples(pattern: RulePattern, {limit, fromDay}: RulePatternInput): Example[] {
+function boundaryExamples(pattern: RuleTemplateKind, {limit, fromDay}: RulePatternInput): Example[] {
   return ['met', 'breached'].map((key, past) => {
-    if (!isDatePattern(pattern)) return {key, value: limit + (pattern === 'at-most' ? past : -past)}
+    if (!isDateBasedRuleTemplate(pattern)) return {key, value: limit + (pattern === 'at-most' ? past : -past)}
     const last = (pattern === 'within' ? addDays : addMonths)(fromDay, limit)
     return {key, day: fromDay, laterDay: addDays(last, past)}
   })
@@ -129,7 +132,7 @@ const caseNames = ['ตัวอย่างของสำนักงานท
  * order.
  */
 export function buildRuleFromPattern(
-  pattern: RulePattern,
+  pattern: RuleTemplateKind,
   subject: Subject,
   choices: RulePatternInput,
 ): Pick<RuleFile, 'summary' | 'versions' | 'sentences'> & {cases: RuleCase[]} {

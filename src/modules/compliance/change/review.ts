@@ -1,9 +1,9 @@
 // The sections of the rule library that show which rules the office should review, and what the office has changed.
 import {can, canSome, type Deps} from '#core'
 import {type Rule, ruleAuthorities} from '#core/rules'
-import {plainList} from '#services/lists'
+import {defineSimpleListPage} from '#services/lists'
 import {addDays} from '#thai'
-import {type Ctx, callout, type PageReader, translatorFor} from '#web'
+import {type Ctx, callout, type PageViewerContext, translatorFor} from '#web'
 import {complianceCrumbs, compliancePaths} from '../addresses.ts'
 import {currentRuleCatalogue, loadBuiltInRuleCatalogue} from '../catalogue.ts'
 import {ruleAuthority} from '../result-list.ts'
@@ -46,7 +46,7 @@ const listRulesToReview = (deps: Deps) =>
   )
 
 export const rulesToReviewList = (deps: Deps) =>
-  plainList(deps, {
+  defineSimpleListPage(deps, {
     path: compliancePaths.toRead,
     messages: 'ruleChange.toRead',
     lead: 'ruleChange.toRead.lead',
@@ -74,7 +74,7 @@ const officeSourceDocuments = {
   interior: /^interior\/(?!national-id-|office-)/,
 }
 
-export function buildLibraryReviewSection(deps: Deps, {ability, lang, t}: PageReader) {
+export function buildLibraryReviewSection(deps: Deps, {ability, lang, t}: PageViewerContext) {
   const toRead = listRulesToReview(deps)
   const reads = canSome(ability, 'read', 'RuleChange')
   const items = [

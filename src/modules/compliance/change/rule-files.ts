@@ -1,7 +1,7 @@
 // Exports the office's rules as files in the shipped format, and parses another office's rule files for import.
 import {ZipFile} from 'yazl'
 import type {Translate} from '#core'
-import {isUnconfirmedCertainty, type Rule, type RuleFile} from '#core/rules'
+import {isLegalBasisUnconfirmed, type Rule, type RuleFile} from '#core/rules'
 import {type Catalogue, legacyRuleParameterValues, readOneRule, runRuleCases} from '#core/rules/engine'
 import {invalid, invalidField, type Problem} from '#lib'
 import type {Upload} from '#web'
@@ -93,7 +93,7 @@ function validateParameters(shipped: Catalogue, {id, file}: Rule): Problem[] {
  * confirmed.
  */
 function markUnconfirmed(file: RuleFile): RuleFile {
-  if (isUnconfirmedCertainty(file.citation.certainty)) return file
+  if (isLegalBasisUnconfirmed(file.citation.certainty)) return file
   const versions = file.versions.map((version) => ({
     ...version,
     settings: Object.keys(version.parameters).filter((name) => typeof version.parameters[name] === 'number'),

@@ -2,7 +2,7 @@
 import {inBatches, type RecordedEvent, type Tx} from '#core'
 import {pluckIds} from '#lib'
 import {withdrawRequest} from '#services/approvals'
-import {wipeServiceData} from '#services/disposal'
+import {wipeDataAttachedToRecords} from '#services/disposal'
 import {findResultFollowUp, followUpsOfRecords, listFollowUpExceptions} from './follow-up.store.ts'
 import {exceptionSubject, followUpSubject, isExceptionPending, resultExceptions, resultFollowUps} from './follow-up.ts'
 
@@ -17,7 +17,7 @@ export async function deleteResultFollowUps(tx: Tx, recordIds: string[], subject
   await inBatches(recordIds, (some) => links.where('subjectId', 'in', some).execute())
   const found = (await followUpsOfRecords(db, recordIds)).filter((each) => !subject || each.subject === subject)
   await inBatches(pluckIds(found), async (ids) => {
-    await wipeServiceData(tx, {
+    await wipeDataAttachedToRecords(tx, {
       [followUpSubject]: ids,
       [exceptionSubject]: pluckIds(await listFollowUpExceptions(db, ids)),
     })

@@ -2,7 +2,7 @@
 // record. If an exception is about a record that the user may not see, it is listed without naming that record.
 
 import {type Ability, can, canSome, type Deps} from '#core'
-import {plainList} from '#services/lists'
+import {defineSimpleListPage} from '#services/lists'
 import {buildSummaryTask, type Task} from '#services/tasks'
 import {formatDay} from '#thai'
 import {compliancePaths} from '../addresses.ts'
@@ -33,7 +33,7 @@ export async function loadRuleExceptionTasks(deps: Deps, ability: Ability): Prom
 }
 
 export const exceptionList = (deps: Deps) =>
-  plainList(deps, {
+  defineSimpleListPage(deps, {
     path: exceptionsPath,
     messages: 'resultFollowUp.list',
     lead: 'resultFollowUp.list.lead',

@@ -1,17 +1,17 @@
 // Who may approve an exception, and whom it concerns.
 import {assessDutyWaiverConflictOfInterest, buildSigningPolicyForOffices} from '#services/approvals'
-import type {DocumentInterests, RecordingContext, SigningPolicy} from '#services/from-paper'
+import type {DocumentInterestedParties, SignerCheckContext, SigningPolicy} from '#services/from-paper'
 import {compliancePaths} from '../addresses.ts'
 import {findRootUnitId} from '../office-parameter.store.ts'
 import {exceptionById, followUpById, selectFollowUpResults} from './follow-up.store.ts'
-import {exceptionMatter, resultSubject} from './follow-up.ts'
+import {resultSubject, ruleExceptionApprovalKindName} from './follow-up.ts'
 import {findOfficialOfResult} from './record.store.ts'
 
 /**
  * Lists the people with an interest in an exception: the official whom the record is about, the assignee, and the
  * requester.
  */
-export async function listExceptionParties(source: Pick<RecordingContext, 'db' | 'modules'>, id: string) {
+export async function listExceptionParties(source: Pick<SignerCheckContext, 'db' | 'modules'>, id: string) {
   const exception = await exceptionById(source.db, id)
   const followUp = exception && (await followUpById(source.db, exception.followUpId))
   if (!followUp) return []
@@ -23,7 +23,10 @@ export async function listExceptionParties(source: Pick<RecordingContext, 'db' |
   ]
 }
 
-export const loadExceptionInterests = async (typing: RecordingContext, id: string): Promise<DocumentInterests> => ({
+export const loadExceptionConflictsOfInterest = async (
+  typing: SignerCheckContext,
+  id: string,
+): Promise<DocumentInterestedParties> => ({
   ...(await assessDutyWaiverConflictOfInterest(typing)),
   concerned: await listExceptionParties(typing, id),
 })
@@ -33,7 +36,7 @@ export const loadExceptionInterests = async (typing: RecordingContext, id: strin
  * if it already exists.
  */
 export async function loadExceptionSigningPolicy(
-  typing: RecordingContext,
+  typing: SignerCheckContext,
   unitId: string | null,
   id?: string | null,
 ): Promise<SigningPolicy> {
@@ -42,7 +45,7 @@ export async function loadExceptionSigningPolicy(
   const power = buildSigningPolicyForOffices(typing, {
     offices: ['governor', 'deputy-governor'],
     unitId: over,
-    matter: exceptionMatter,
+    matter: ruleExceptionApprovalKindName,
   })
   const exception = id && (await exceptionById(db, id))
   if (!exception) return power
@@ -50,7 +53,7 @@ export async function loadExceptionSigningPolicy(
   const [result] = await selectFollowUpResults(db, [followUpId]).execute()
   return {
     ...power,
-    ...(await loadExceptionInterests(typing, exception.id)),
+    ...(await loadExceptionConflictsOfInterest(typing, exception.id)),
     ...(result && {about: {subject: resultSubject, subjectId: result.id, href: compliancePaths.result(result.id)}}),
     facts: [
       {label: 'resultFollowUp.exception', value: [ruleTitle, recordLabel]},

@@ -24,12 +24,12 @@ import {exceptionById, followUpById, listFollowUpExceptions} from './follow-up.s
 import {
   canHaveException,
   canManageFollowUp,
-  exceptionMatter,
   exceptionSubject,
   followUpSubject,
   isExceptionInForce,
   isExceptionPending,
   resultExceptions,
+  ruleExceptionApprovalKindName,
 } from './follow-up.ts'
 import {isSecretResult} from './record.store.ts'
 import type {ResultExceptionTable} from './tables.ts'
@@ -73,7 +73,7 @@ export async function requestException(tx: Tx, deps: Deps, resultId: string, inp
   if (await isSecretResult({...deps, db: tx.db}, followUp)) throw conflict('resultFollowUp.problem.secret')
   await attachFollowUpEvidence(tx, deps, followUp, input.files)
   return submitForApproval(tx, deps, {
-    matter: exceptionMatter,
+    matter: ruleExceptionApprovalKindName,
     subjectId: id,
     route: input.route,
     proposedOn: input.proposedOn,
@@ -93,7 +93,7 @@ export async function recordPaperException(
 ): Promise<void> {
   const {id, unitId, followUp} = await addException(tx, deps, resultId, input)
   await approveFromPaper(tx, id, input)
-  await markFromPaper(tx, deps, exceptionMatter, {subjectId: followUp.id, partId: id, unitId}, input)
+  await markFromPaper(tx, deps, ruleExceptionApprovalKindName, {subjectId: followUp.id, partId: id, unitId}, input)
 }
 
 async function approveFromPaper(tx: Tx, id: string, {doneOn, signer}: PaperDocumentDetails): Promise<void> {

@@ -1,9 +1,14 @@
-import {type ApprovalKind, labelledBlocks, type RouteTemplate, textBlock} from '#services/approvals'
+import {
+  type ApprovalKind,
+  type ApprovalRouteTemplate,
+  buildLabelledDocumentBlocks,
+  textBlock,
+} from '#services/approvals'
 import {formatDay} from '#thai'
 import {compliancePaths} from '../addresses.ts'
 import {loadUnitNamesById} from '../result-list.store.ts'
 import {applyExceptionDecision, reopenException} from './exception.actions.ts'
-import {loadExceptionInterests} from './exception-signer.ts'
+import {loadExceptionConflictsOfInterest} from './exception-signer.ts'
 import {exceptionById} from './follow-up.store.ts'
 import {exceptionSubject} from './follow-up.ts'
 
@@ -11,7 +16,7 @@ import {exceptionSubject} from './follow-up.ts'
  * Builds an approval route that goes directly to a single approver. No other officials are asked for their opinion on
  * the way, because they might not be allowed to read the record.
  */
-const directRouteTo = (office: 'governor' | 'deputy-governor'): RouteTemplate => ({
+const directRouteTo = (office: 'governor' | 'deputy-governor'): ApprovalRouteTemplate => ({
   id: office,
   label: `role.${office}`,
   steps: [{office, kind: 'decision'}],
@@ -35,16 +40,16 @@ export const exceptionApproval: ApprovalKind = {
       document: {
         opening: `ด้วยกรณี “${recordLabel}” มีเหตุที่ไม่อาจดำเนินการให้เป็นไปตามเกณฑ์ “${ruleTitle}” ได้ จึงขออนุมัติข้อยกเว้น โดยมีรายละเอียด ดังนี้`,
         blocks: [
-          ...labelledBlocks('เหตุผลและความจำเป็น', justification),
-          ...labelledBlocks('หลักฐาน', evidence),
-          ...labelledBlocks('ระยะเวลา', `ตั้งแต่วันที่อนุมัติถึงวันที่ ${formatDay(untilOn, 'th', 'long')}`),
+          ...buildLabelledDocumentBlocks('เหตุผลและความจำเป็น', justification),
+          ...buildLabelledDocumentBlocks('หลักฐาน', evidence),
+          ...buildLabelledDocumentBlocks('ระยะเวลา', `ตั้งแต่วันที่อนุมัติถึงวันที่ ${formatDay(untilOn, 'th', 'long')}`),
           textBlock('ข้อยกเว้นนี้ไม่ทำให้พ้นจากหน้าที่ตามกฎหมาย และรายการนี้ยังปรากฏในผลการตรวจว่าไม่เป็นไปตามเกณฑ์โดยมีข้อยกเว้น'),
         ],
         closing: 'จึงเรียนมาเพื่อโปรดพิจารณาอนุมัติ',
       },
     }
   },
-  stake: loadExceptionInterests,
+  stake: loadExceptionConflictsOfInterest,
   ended: applyExceptionDecision,
   reopen: reopenException,
 }

@@ -1,7 +1,7 @@
 import {type Ability, assertUnchanged, type Caller, type Deps, isDuplicateKeyError, type Reader, type Tx} from '#core'
 import type {Rule} from '#core/rules'
 import {conflict, forbidden, invalidField, orNotFound} from '#lib'
-import {assertOfficialStays} from '#modules/personnel'
+import {assertOfficialRemainsInUnit} from '#modules/personnel'
 import {findAccountActor} from '#services/accounts'
 import {attachUploads} from '#services/files'
 import {removeScans} from '#services/from-paper'
@@ -77,7 +77,7 @@ export async function assignResult(tx: Tx, deps: Deps, resultId: string, input: 
   if (input.assigneeId !== null && !actor) throw invalidField('assigneeId', 'form.choiceUnknown')
   if (actor && !(await findVisibleResult(deps, tx.db, await deps.abilityOf(actor, tx.db), resultId)))
     throw invalidField('assigneeId', 'resultFollowUp.problem.cannotRead')
-  if (actor) await assertOfficialStays(tx.db, 'assigneeId', {...actor, unitId: null}, tx.today, input.dueOn)
+  if (actor) await assertOfficialRemainsInUnit(tx.db, 'assigneeId', {...actor, unitId: null}, tx.today, input.dueOn)
   const [latest] = await listResultHistory(tx.db, result, 1)
   const anew = {assignedAfter: latest?.id ?? null, correctedOn: null}
   await resultFollowUps.change(

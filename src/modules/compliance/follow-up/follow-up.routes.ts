@@ -4,14 +4,14 @@ import {buildProposalForm, decisionPath} from '#services/approvals'
 import {listFileViews} from '#services/files'
 import {
   buildScanOptions,
+  commonPaperRecordFields,
   createSignerSuggestions,
-  paperFields,
+  mistakenlyAttachedScansField,
   requiredScansField,
-  wrongScansField,
 } from '#services/from-paper'
 import {listRoutes} from '#services/lists'
 import type {Day} from '#thai'
-import {type Ctx, correctionReason, type DefinePages, field, formGroup} from '#web'
+import {type Ctx, correctionReason, field, formGroup, type PageRouteRegistrar} from '#web'
 import {buildFieldError} from '#web/fields'
 import {compliancePaths} from '../addresses.ts'
 import {assertCanRequestException, endException, recordPaperException, requestException} from './exception.actions.ts'
@@ -19,7 +19,7 @@ import {exceptionApproval} from './exception.paper.ts'
 import {exceptionList} from './exception-list.ts'
 import {assignResult, type FollowUpAccess, recordResultExplanation, requireResultAccess} from './follow-up.actions.ts'
 import {accountsWithRole, listFollowUpExceptions} from './follow-up.store.ts'
-import {exceptionMatter, followUpSubject, isExceptionPending} from './follow-up.ts'
+import {followUpSubject, isExceptionPending, ruleExceptionApprovalKindName} from './follow-up.ts'
 import {isSecretResult} from './record.store.ts'
 
 const resultRoute = compliancePaths.result(':id')
@@ -42,7 +42,7 @@ type FollowUpFormData = Awaited<ReturnType<typeof load>>
 const problemIf = (isWrong: unknown, name: string, key: string): Problem[] =>
   isWrong ? [buildFieldError(name, `resultFollowUp.problem.${key}`)] : []
 
-export const followUpRoutes: DefinePages = (router, deps) => {
+export const followUpRoutes: PageRouteRegistrar = (router, deps) => {
   listRoutes(router, deps, exceptionList(deps))
   const {db, clock} = deps
   const notAhead = (name: string, day?: Day | null) => problemIf(day && day > clock.today(), name, 'notYet')
@@ -93,7 +93,7 @@ export const followUpRoutes: DefinePages = (router, deps) => {
       actionTaken: field.textarea(4000, optional),
       correctedOn: field.actDay({...optional, help: true}),
       files: field.files(),
-      wrongScans: wrongScansField,
+      wrongScans: mistakenlyAttachedScansField,
       reason: field.textarea(2000, {...optional, rows: 2}),
     },
     async widgets({followUp}, t) {
@@ -134,8 +134,8 @@ export const followUpRoutes: DefinePages = (router, deps) => {
     lead,
     suggest,
     requireOpen: ({result, exceptions}) => assertCanRequestException(result, exceptions),
-    fields: {...exceptionFields, ...paperFields, scans: requiredScansField},
-    widgets: ({result}, t, ctx) => createSignerSuggestions(deps, exceptionMatter)(result, t, ctx),
+    fields: {...exceptionFields, ...commonPaperRecordFields, scans: requiredScansField},
+    widgets: ({result}, t, ctx) => createSignerSuggestions(deps, ruleExceptionApprovalKindName)(result, t, ctx),
     check: ({doneOn, untilOn}) => [
       ...notAhead('doneOn', doneOn),
       ...problemIf(doneOn && untilOn && doneOn > untilOn, 'untilOn', 'afterEnd'),

@@ -23,7 +23,7 @@ import {selectRoleHolders} from '#services/accounts'
 import {authoredRequestsCondition} from '#services/approvals'
 import type {Day} from '#thai'
 import {isReadablePeriod} from '../calendar-duty/calendar-duty.store.ts'
-import {createFieldVisibilityGrouper, listRuleSubjects} from '../rule-subject.ts'
+import {createFieldVisibilityKeyLookup, listRuleSubjects} from '../rule-subject.ts'
 import {
   findAssignmentCompletionDate,
   followUpSubject,
@@ -216,7 +216,7 @@ export const readableFollowUps = (db: Reader, ability: Ability) =>
 function readableIds(db: Reader, ability: Ability) {
   const modules = listEnabledModulesFromAbility(ability)
   const conditions = checkedRecordTypes(modules).flatMap(({record, names, facts}) => {
-    const alike = Map.groupBy(facts, createFieldVisibilityGrouper(ability, record))
+    const alike = Map.groupBy(facts, createFieldVisibilityKeyLookup(ability, record))
     return [...alike.values()].flatMap((group) => {
       const ids = recordKinds({modules}).get(record)?.readable(db, ability, group[0])
       if (!ids) return []

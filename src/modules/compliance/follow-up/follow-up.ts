@@ -19,7 +19,7 @@ export const exceptionSubject = 'ResultException'
  * for this, because its follow-up record may not exist yet.
  */
 export const resultSubject = 'RuleResult'
-export const exceptionMatter = 'rule-exception'
+export const ruleExceptionApprovalKindName = 'rule-exception'
 export const exceptionsPath = '/compliance/exceptions'
 
 export const resultFollowUps = withEvents('resultFollowUp', {

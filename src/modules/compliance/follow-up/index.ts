@@ -22,7 +22,7 @@ export {
 } from './finding.store.ts'
 export {updateFollowUpOccurrenceKeys} from './rekey.ts'
 
-export const followUpRecords: Record<string, RecordKind> = {
+export const resultFollowUpRecordKinds: Record<string, RecordKind> = {
   [followUpSubject]: {
     label: 'resultFollowUp.one',
     messages: 'resultFollowUp',

@@ -2,7 +2,7 @@ import {isDeepStrictEqual} from 'node:util'
 import {cached, insertMany, type SqlCondition, type Writer} from '#core'
 import {newId} from '#lib'
 import type {Day} from '#thai'
-import {type RecordRange, recordRangeConditions} from '../result.store.ts'
+import {type RecordIdsOrRange, recordRangeConditions} from '../result.store.ts'
 import type {RuleForecastTable} from '../tables.ts'
 
 /**
@@ -12,7 +12,7 @@ import type {RuleForecastTable} from '../tables.ts'
 export async function replaceForecast(
   db: Writer,
   subject: string,
-  stretch: RecordRange,
+  stretch: RecordIdsOrRange,
   breaches: Omit<RuleForecastTable, 'id'>[],
 ) {
   const stored = await db

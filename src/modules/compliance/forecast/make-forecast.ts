@@ -17,7 +17,11 @@ const spareDays = 3
  * Calculates and stores the forecast that the pages show, unless a forecast made today already covers the requested
  * date.
  */
-export async function makeForecast(deps: Deps, wanted: Day | null = null, options: CheckOptions = {}): Promise<void> {
+export async function ensureBreachForecastStored(
+  deps: Deps,
+  wanted: Day | null = null,
+  options: CheckOptions = {},
+): Promise<void> {
   const check = await beginCheck(deps, options)
   const {asOf, before} = check
   const usual = addDays(asOf, defaultForecastDays + spareDays)

@@ -1,6 +1,6 @@
 // Finds the first date of each future breach, evaluating only the dates on which a result can change.
 
-import type {RecordBatch} from '#core'
+import type {RecordBatchSelector} from '#core'
 import type {FactChangeDate, Rule, RuleRecord, RuleSubject} from '#core/rules'
 import {addDays, type Day, daysBetween} from '#thai'
 import {listRulesOfSubject} from '../catalogue.ts'
@@ -8,13 +8,13 @@ import {
   advanceCheckProgress,
   type CheckContext,
   isCheckAborted,
-  isolateSecretCounts,
   loadFactsForCheck,
+  withSeparateCountersIfSecret,
 } from '../check-steps.ts'
 import {evaluateOutcomeOnly, evaluateRecords} from '../evaluate-records.ts'
 import {occurrenceKey, splitByOccurrence} from '../occurrences.ts'
 import {type FactsSnapshot, nextEventDate, nextRecheckDate, snapshotFacts} from '../recheck-date.ts'
-import type {RecordRange} from '../result.store.ts'
+import type {RecordIdsOrRange} from '../result.store.ts'
 import type {RuleForecastTable} from '../tables.ts'
 
 /**
@@ -36,12 +36,12 @@ const serializeRecord = ({records}: RecordsOnDate, id: string) => JSON.stringify
 export async function loadFutureFactSpans(
   check: CheckContext,
   ruleSubject: RuleSubject,
-  which: RecordBatch,
+  which: RecordBatchSelector,
   until: Day,
   turns: FactChangeDate[],
 ) {
   const {deps, asOf, on} = check
-  async function read(day: Day, some: RecordBatch): Promise<RecordsOnDate> {
+  async function read(day: Day, some: RecordBatchSelector): Promise<RecordsOnDate> {
     const records = await loadFactsForCheck({deps, asOf: day, on: day === asOf ? on : day}, deps, ruleSubject, some)
     return {day, records: new Map(records.map((record) => [record.id, record]))}
   }
@@ -109,9 +109,9 @@ export async function* predictBreaches(
         const breach = await nextBreach(check, ruleSubject, rule, spans, until)
         if (breach) breaches.push(breach)
       }
-    const stretch: RecordRange = some ?? {after, through: ahead.through}
+    const stretch: RecordIdsOrRange = some ?? {after, through: ahead.through}
     yield {stretch, breaches}
-    await advanceCheckProgress(isolateSecretCounts(check, ruleSubject), ahead.spans.length)
+    await advanceCheckProgress(withSeparateCountersIfSecret(check, ruleSubject), ahead.spans.length)
     after = ahead.through
     if (!left && after === null) return
   }

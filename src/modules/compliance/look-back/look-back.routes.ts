@@ -10,7 +10,7 @@ import {buildPager, type Ctx, field, formGroup, parseQueryParams, type Routes, r
 import {complianceCrumbs, compliancePaths} from '../addresses.ts'
 import {loadCheckState} from '../check.store.ts'
 import {type DayRange, readDateQueryAndBuildForm, validateDateInRange} from '../day-choice.ts'
-import {listSeparatelyCheckedDates} from '../day-result.store.ts'
+import {listAsOfCheckDates} from '../day-result.store.ts'
 import {pastDateCheckJobName} from '../listener.ts'
 import {outcomesByUrgency} from '../result.ts'
 import {resultsPageSize} from '../result-list.ts'
@@ -71,7 +71,7 @@ async function loadLookBackResults(ctx: Ctx, deps: Deps, reading: ResultViewCont
   const {t, lang, catalogue} = reading
   const visible = buildVisibleResultsCondition(db, deps, reading.ability)
   const {firstOn} = await loadCheckState(db)
-  const checkedAt = (await listSeparatelyCheckedDates(db)).find((each) => each.day === day)?.checkedAt ?? null
+  const checkedAt = (await listAsOfCheckDates(db)).find((each) => each.day === day)?.checkedAt ?? null
   const hasThen = firstOn !== null && firstOn <= day
   const hasNow = checkedAt !== null
   const possible = lookBackViews.filter(

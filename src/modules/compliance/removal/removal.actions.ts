@@ -2,7 +2,7 @@ import {insertMany, type Reader, type Tx} from '#core'
 import {newId} from '#lib'
 import {acquireCheckLock} from '../check.store.ts'
 import type {CheckContext} from '../check-steps.ts'
-import {isDraftWarning} from '../drafts.store.ts'
+import {isWarningAboutDraftRecord} from '../drafts.store.ts'
 import {resultsById} from '../result.store.ts'
 import type {ResultDifference} from '../result.ts'
 import {secretRuleSubjectNames} from '../rule-subject.ts'
@@ -12,7 +12,7 @@ import {
   findLawChangeAuthor,
   listEarlierBreachReasons,
   listRemovalsAwaitingAlert,
-  markRemovalsAlerted,
+  markRemovedBreachesAlerted,
 } from './removal.store.ts'
 import {
   classifyRecordChange,
@@ -38,7 +38,7 @@ export async function recordRemovedBreaches(
     const {id, subject, subjectId, ruleId, unitId, label, missed, occurrence} = breach
     if (secret.includes(subject) || isStillBreach(breach, differing.get(id))) continue
     const why = await findRemovalCause(db, check, breach, differing)
-    if (why && !(await isDraftWarning(db, check.deps, breach)))
+    if (why && !(await isWarningAboutDraftRecord(db, check.deps, breach)))
       rows.push({
         id: newId(),
         subject,
@@ -153,5 +153,5 @@ export async function alertRemovedBreaches(tx: Tx, {catalogue}: CheckContext): P
     const alert = {key: 'compliance.alert.removed', values: {count: group.length, why, rules}, concerns: changedBy}
     tx.record({type: 'compliance.check.breaches-removed', subject: 'Check', subjectId: 'all', alert})
   }
-  await markRemovalsAlerted(tx.db)
+  await markRemovedBreachesAlerted(tx.db)
 }

@@ -64,7 +64,7 @@ const selectRemovals = (db: Reader) =>
 
 export const listRemovalsAwaitingAlert = (db: Reader) => selectRemovals(db).where('awaitsAlert', '=', 1).execute()
 
-export const markRemovalsAlerted = (db: Writer) =>
+export const markRemovedBreachesAlerted = (db: Writer) =>
   db.updateTable('removedBreach').set({awaitsAlert: 0}).where('awaitsAlert', '=', 1).execute()
 
 /**

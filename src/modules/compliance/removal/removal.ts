@@ -4,7 +4,7 @@
 import {isFactReference, listRuleComparisons, type Rule} from '#core/rules'
 import type {Day} from '#thai'
 import {parseGrounds} from '../grounds.ts'
-import {comparesRecordedDates} from '../records-begin.ts'
+import {isComparisonOfRecordedDates} from '../records-begin.ts'
 import type {EvaluatedResult} from '../result.ts'
 import type {ResultRefColumns, RuleResultTable} from '../tables.ts'
 
@@ -83,7 +83,7 @@ export function classifyRecordChange(
   const reasonsIn = (grounds: string) => parseGrounds(grounds, breach.asOf).reasons
   const failedIn = (grounds: string) => reasonsIn(grounds).filter(({holds}) => holds === false)
   const failed = failedIn(breach.grounds)
-  const wasLate = [...failed, ...earlier.flatMap(failedIn)].some((reason) => comparesRecordedDates(rule, reason))
+  const wasLate = [...failed, ...earlier.flatMap(failedIn)].some((reason) => isComparisonOfRecordedDates(rule, reason))
   const isRenewal = isRecurringRule(rule) && (!wasLate || failed.some(({fact}) => fact === 'asOf'))
   if (isRenewal && found.outcome !== 'undecided') return 'renewed'
   if (found.outcome !== 'met' && found.outcome !== 'due') return 'exempted'

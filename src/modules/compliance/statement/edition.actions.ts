@@ -13,13 +13,13 @@ import {findRootUnitId} from '../office-parameter.store.ts'
 import {deleteSecretResults, listStatementEditions, statementEditions} from './edition.store.ts'
 import {
   assertStatementDraft,
-  emptyStaffTexts,
+  emptyStatementCommentary,
   parseStatementRemedies,
   type StatementEdition,
   statementMatter,
   statementSubject,
 } from './edition.ts'
-import {readOfficeFigures, readSecretTallies, requireComplianceYear} from './figures.ts'
+import {countSecretResultsByRecord, readOfficeFigures, requireComplianceYear} from './figures.ts'
 import type {StatementRemedies, StatementRule} from './statement.ts'
 import {buildStatementText} from './statement-text.ts'
 
@@ -34,7 +34,7 @@ export async function beginStatementEdition(tx: Tx, fiscalYear: number, reason: 
   const previous = latest && (await statementEditions.locked(tx, latest.id, null))
   if (previous && previous.state !== 'signed') throw conflict('statement.problem.underWay')
   if (previous && !reason) throw invalidField('reason', 'form.required')
-  const {conclusion, remarks, remedies} = previous ?? emptyStaffTexts
+  const {conclusion, remarks, remedies} = previous ?? emptyStatementCommentary
   const row = {unitId, fiscalYear, edition: (previous?.edition ?? 0) + 1, reason, conclusion, remarks, remedies}
   const execute = () => statementEditions.add(tx, null, {...row, state: 'draft'}, 'drafted')
   return insertOrRefuse({execute}, () => conflict('statement.problem.underWay'))
@@ -83,7 +83,7 @@ export async function proposeStatementEdition(
   // next.
   await acquireCheckLock(db)
   const figures = await readOfficeFigures(deps, db, row.fiscalYear)
-  const secret = await readSecretTallies(deps, db, await requireComplianceYear(deps, db, row.fiscalYear))
+  const secret = await countSecretResultsByRecord(deps, db, await requireComplianceYear(deps, db, row.fiscalYear))
   await insertMany(
     db,
     'statementSecretResult',

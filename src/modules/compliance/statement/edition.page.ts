@@ -2,7 +2,7 @@
 import {can, type Deps, type Translate} from '#core'
 import {decisionPath, decisionStateBadge, findLastSignerComment, listRecordDecisions} from '#services/approvals'
 import {formatDay} from '#thai'
-import {callout, fact, optionalFact, type PageReader, pageHead} from '#web'
+import {callout, fact, optionalFact, type PageViewerContext, pageHead} from '#web'
 import {compliancePaths} from '../addresses.ts'
 import {findRootUnitId} from '../office-parameter.store.ts'
 import {listStatementEditions} from './edition.store.ts'
@@ -22,7 +22,7 @@ import {
   type RuleReport,
   summariseStatementFigures,
 } from './rule-report.ts'
-import {compareEditionWithRecords, figuresOfEdition} from './statement.paper.ts'
+import {compareEditionWithRecords, loadStatementEditionFigures} from './statement.paper.ts'
 
 const tones = {draft: 'neutral', proposed: 'info', signed: 'good'} as const
 
@@ -47,7 +47,7 @@ export const buildStatementRuleTables = (report: RuleReport, t: Translate) =>
     }))
 
 /** The state of a year's latest edition, its files and the next step, or null for a reader who may not read it. */
-export async function loadYearStatementSummary({db}: Deps, {ability, t}: PageReader, year: number) {
+export async function loadYearStatementSummary({db}: Deps, {ability, t}: PageViewerContext, year: number) {
   const province = {unitId: await findRootUnitId(db)}
   if (!can(ability, 'read', statementSubject, province)) return null
   const [latest] = await listStatementEditions(db, year)
@@ -70,11 +70,11 @@ export async function loadYearStatementSummary({db}: Deps, {ability, t}: PageRea
   }
 }
 
-export async function editionPage(deps: Deps, {ability, lang, t}: PageReader, row: StatementEdition) {
+export async function editionPage(deps: Deps, {ability, lang, t}: PageViewerContext, row: StatementEdition) {
   const {db} = deps
   const {id, state, fiscalYear} = row
   const path = editionPath(id)
-  const figures = await figuresOfEdition(deps, db, row)
+  const figures = await loadStatementEditionFigures(deps, db, row)
   const report = buildRuleReport(figures, parseStatementRemedies(row), lang)
   const editions = await listStatementEditions(db, fiscalYear)
   const isReplaced = editions.some((each) => each.edition > row.edition && each.state === 'signed')

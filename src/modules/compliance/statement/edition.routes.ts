@@ -2,7 +2,7 @@
 import {can} from '#core'
 import {forbidden, orNotFound} from '#lib'
 import {buildProposalForm} from '#services/approvals'
-import {type Ctx, type DefinePages, field, formGroup, loadById, withdrawalForm} from '#web'
+import {type Ctx, field, formGroup, loadById, type PageRouteRegistrar, withdrawalForm} from '#web'
 import {compliancePaths} from '../addresses.ts'
 import {findRootUnitId} from '../office-parameter.store.ts'
 import {
@@ -23,7 +23,7 @@ import {
 } from './edition.ts'
 import {requireComplianceYear} from './figures.ts'
 import {proposeConclusion, proposeRemedy, proposeRemedyOwner} from './rule-report.ts'
-import {figuresOfEdition, statementApproval} from './statement.paper.ts'
+import {loadStatementEditionFigures, statementApproval} from './statement.paper.ts'
 
 const editionRoute = editionPath(':id')
 const reason = field.asRemovableField(field.textarea(500, {help: true}))
@@ -34,7 +34,7 @@ const reason = field.asRemovableField(field.textarea(500, {help: true}))
  */
 const nullIfSuggested = (typed: string | null, proposed: string) => (typed === proposed ? null : typed)
 
-export const editionRoutes: DefinePages = (router, deps) => {
+export const editionRoutes: PageRouteRegistrar = (router, deps) => {
   const {db} = deps
   async function loadYear(ctx: Ctx) {
     if (!can(ctx.state.caller.ability, 'propose', statementSubject, {unitId: await findRootUnitId(db)}))
@@ -60,11 +60,11 @@ export const editionRoutes: DefinePages = (router, deps) => {
   const load = loadById(deps, statementEditions, 'propose')
   async function loadWithConclusion(ctx: Ctx) {
     const row = await load(ctx)
-    return {...row, proposed: proposeConclusion(await figuresOfEdition(deps, db, row))}
+    return {...row, proposed: proposeConclusion(await loadStatementEditionFigures(deps, db, row))}
   }
   async function loadWithRule(ctx: Ctx) {
     const row = await load(ctx)
-    const figures = await figuresOfEdition(deps, db, row)
+    const figures = await loadStatementEditionFigures(deps, db, row)
     const rule = orNotFound(figures.rules.find(({id}) => id === `${ctx.params.authority}/${ctx.params.rule}`))
     return {
       ...row,

@@ -1,6 +1,6 @@
 import {buildNameLookup, cached, entity, type Reader, rowById, type SqlCondition, translator, type Writer} from '#core'
 import {editionPath, formatStatementEditionTitle, statementAbilities, statementSubject} from './edition.ts'
-import {type ResultTally, readFrozenTally} from './statement.ts'
+import {parseStatementTallySnapshot, type ResultTally} from './statement.ts'
 
 export const statementEditions = entity('complianceStatement', {
   subject: statementSubject,
@@ -29,7 +29,7 @@ export const deleteSecretResults = (db: Writer, statementId: string) =>
  * Loads the counts of secret results that were saved with a compliance statement, limited to the records that the user
  * may see today. Even a user with an oversight role may be excluded from a particular case.
  */
-export async function loadSavedSecretCounts(
+export async function loadStatementSecretResultCounts(
   db: Reader,
   statementId: string,
   visible: SqlCondition,
@@ -40,5 +40,5 @@ export async function loadSavedSecretCounts(
     .where('statementId', '=', statementId)
     .where(visible)
     .execute()
-  return rows.map(({tally}) => readFrozenTally(tally))
+  return rows.map(({tally}) => parseStatementTallySnapshot(tally))
 }

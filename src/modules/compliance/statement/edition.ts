@@ -54,8 +54,11 @@ export type StatementEdition = {
 }
 
 /** What staff have written in an edition. */
-export type StatementStaffTexts = Pick<StatementEdition, 'edition' | 'reason' | 'conclusion' | 'remarks' | 'remedies'>
-export const emptyStaffTexts: StatementStaffTexts = {
+export type StaffWrittenStatementTexts = Pick<
+  StatementEdition,
+  'edition' | 'reason' | 'conclusion' | 'remarks' | 'remedies'
+>
+export const emptyStatementCommentary: StaffWrittenStatementTexts = {
   edition: 1,
   reason: null,
   conclusion: null,
@@ -67,7 +70,7 @@ export const statementSubject = 'ComplianceStatement'
 export const statementMatter = 'compliance-statement'
 export const editionPath = (id: string): string => `/compliance/statements/${id}`
 
-export const parseStatementRemedies = ({remedies}: StatementStaffTexts): StatementRemedies =>
+export const parseStatementRemedies = ({remedies}: StaffWrittenStatementTexts): StatementRemedies =>
   readJson<StatementRemedies>(remedies ?? '{}')
 
 export const formatStatementEditionTitle = (

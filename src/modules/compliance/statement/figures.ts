@@ -3,18 +3,18 @@
 import {isDeepStrictEqual} from 'node:util'
 import {type Ability, type Deps, type Reader, recordKinds, type SqlCondition, type Subject} from '#core'
 import {type Rule, ruleAuthorities} from '#core/rules'
-import {isBreachOfPracticeOnly} from '#core/rules/engine'
+import {isBreachWithoutLegalViolation} from '#core/rules/engine'
 import {notFound} from '#lib'
 import {currentRuleCatalogue, listRulesOfSubject, ruleCatalogueOnDate} from '../catalogue.ts'
 import {loadCheckState} from '../check.store.ts'
-import {listSeparatelyCheckedDates} from '../day-result.store.ts'
+import {listAsOfCheckDates} from '../day-result.store.ts'
 import {draftWarningCondition} from '../drafts.store.ts'
 import {ruleAuthority} from '../result-list.ts'
 import {formatBreachTitle} from '../result-view.ts'
 import {listRuleSubjects, secretRuleSubjectNames} from '../rule-subject.ts'
 import {buildVisibleResultsCondition} from '../visible-results.store.ts'
 import {type ComplianceYear, parseStartedFiscalYear, resolveComplianceYear} from '../year.ts'
-import {describeStatementScope, describeUnseenRules, loadRemovedBreaches} from './left-out.ts'
+import {describeStatementScope, loadRemovedBreaches, summariseRulesHiddenFromUser} from './left-out.ts'
 import {
   areAllSubjectResultsSecret,
   disciplinaryRuleIds,
@@ -33,7 +33,7 @@ export async function requireComplianceYear({clock}: Deps, db: Reader, yearText:
   const year = parseStartedFiscalYear(String(yearText), today)
   if (year === null) throw notFound()
   const {firstOn} = await loadCheckState(db)
-  const period = resolveComplianceYear(year, {firstOn, days: await listSeparatelyCheckedDates(db), today})
+  const period = resolveComplianceYear(year, {firstOn, days: await listAsOfCheckDates(db), today})
   if (period.source === 'none') throw notFound()
   return period
 }
@@ -70,7 +70,8 @@ function isPractice(deps: Deps, rule: Rule, {outcome, missed, isLater}: ResultGr
     Number(isLater) === 1 && !isDeepStrictEqual(rule.citation, currentRuleCatalogue(deps).rules.get(rule.id)?.citation)
   const version = rule.versions.at(-1)?.from ?? null
   return (
-    (outcome === 'due' || isConfirmedSince) && isBreachOfPracticeOnly(rule, {outcome: 'breached', version, reasons: []})
+    (outcome === 'due' || isConfirmedSince) &&
+    isBreachWithoutLegalViolation(rule, {outcome: 'breached', version, reasons: []})
   )
 }
 
@@ -180,8 +181,12 @@ export async function readOfficeFigures(deps: Deps, db: Reader, year: number): P
 }
 
 /** Counts the secret compliance results of each record. Pass `among` to count only the results that a user may see. */
-export const readSecretTallies = async (deps: Deps, db: Reader, period: ComplianceYear, among?: SqlCondition) =>
-  (await readTallies(deps, db, period, secretResultCondition(db, deps, among), 'subject_id')).filter(isNotDraft)
+export const countSecretResultsByRecord = async (
+  deps: Deps,
+  db: Reader,
+  period: ComplianceYear,
+  among?: SqlCondition,
+) => (await readTallies(deps, db, period, secretResultCondition(db, deps, among), 'subject_id')).filter(isNotDraft)
 
 /**
  * Counts the compliance results that the user may see. Results of secret record types are left out, even if the user
@@ -214,7 +219,7 @@ export async function readVisibleFigures(
  * Builds the figures of a user's extract: the counts of the results that the user may see, with notes on what is left
  * out.
  */
-export async function readExtractFigures(
+export async function loadStatementFiguresForUser(
   deps: Deps,
   ability: Ability,
   period: ComplianceYear,
@@ -222,7 +227,7 @@ export async function readExtractFigures(
   const {db} = deps
   const limits = await describeStatementScope(deps, db, period)
   const secretRules = disciplinaryRuleIds(deps)
-  const unseen = describeUnseenRules(deps, ability)
+  const unseen = summariseRulesHiddenFromUser(deps, ability)
   return {
     ...(await readVisibleFigures(deps, ability, period)),
     removals: (await loadRemovedBreaches(deps, db, period, buildVisibleResultsCondition(db, deps, ability)))

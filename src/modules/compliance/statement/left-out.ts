@@ -5,7 +5,7 @@ import {fiscalYearStart} from '#thai'
 import {currentRuleCatalogue, listRulesOfSubject} from '../catalogue.ts'
 import {listApprovedRuleChanges} from '../change/change.store.ts'
 import {isRetroactiveChange, parseChangeSummary} from '../change/change.ts'
-import {draftRemovalCondition} from '../drafts.store.ts'
+import {removedDraftWarningCondition} from '../drafts.store.ts'
 import {formatResultKey} from '../follow-up/follow-up.ts'
 import {listRemovalsInPeriod} from '../removal/removal.store.ts'
 import {ruleAuthority} from '../result-list.ts'
@@ -19,7 +19,13 @@ import {inBothLanguages, type StatementRemoval} from './statement.ts'
  * each entry, `row` identifies the record and the user who changed it, and `removal` is a description without names.
  */
 export async function loadRemovedBreaches(deps: Deps, db: Reader, {year, asOf}: ComplianceYear, among: SqlCondition) {
-  const rows = await listRemovalsInPeriod(db, among, draftRemovalCondition(db, deps), fiscalYearStart(year), asOf)
+  const rows = await listRemovalsInPeriod(
+    db,
+    among,
+    removedDraftWarningCondition(db, deps),
+    fiscalYearStart(year),
+    asOf,
+  )
   const all = rows.filter(({isKnown}) => Number(isKnown))
   // An office's own rule leaves the catalogue when it is revoked, so its title is then taken from its change.
   const changes = new Map((await listApprovedRuleChanges(db)).map((change) => [change.ruleId, change]))
@@ -79,7 +85,7 @@ export async function describeStatementScope({clock}: Deps, db: Reader, {year, a
  * Describes, by authority, how many rules have results that the user cannot see. The count depends only on permissions,
  * so it reveals nothing about the records.
  */
-export function describeUnseenRules(deps: Deps, ability: Ability) {
+export function summariseRulesHiddenFromUser(deps: Deps, ability: Ability) {
   const catalogue = currentRuleCatalogue(deps)
   const rules = new Set(
     listRuleSubjects(deps.modules).flatMap((each) => (each.secret ? [] : listRulesOfSubject(catalogue, each))),

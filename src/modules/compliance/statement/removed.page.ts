@@ -1,7 +1,7 @@
 // The page of breaches that ceased to be reported during a year. Unlike the compliance statement, it names the records
 // and the users who changed them.
 import {canSome, type Deps} from '#core'
-import {type PageReader, pageHead} from '#web'
+import {type PageViewerContext, pageHead} from '#web'
 import {isSecretResult} from '../follow-up/record.store.ts'
 import {loadUnitNamesById} from '../result-list.store.ts'
 import {buildVisibleResultsCondition} from '../visible-results.store.ts'
@@ -15,7 +15,7 @@ import {buildRemovedBreachRow} from './statement.ts'
  * Builds the page of a year's removed breaches. Oversight officers and auditors also see non-secret breaches outside
  * their access, without the record or unit.
  */
-export async function removedBreachesPage(deps: Deps, {ability, lang, t}: PageReader, period: ComplianceYear) {
+export async function removedBreachesPage(deps: Deps, {ability, lang, t}: PageViewerContext, period: ComplianceYear) {
   const {db} = deps
   const known = await loadRemovedBreaches(deps, db, period, buildVisibleResultsCondition(db, deps, ability))
   const knownIds = new Set(known.map(({row}) => row.id))

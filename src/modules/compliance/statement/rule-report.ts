@@ -1,12 +1,11 @@
 // Arranges a statement's figures by rule, proposes its conclusion, and compares two sets of figures.
 import {type Translate, translator} from '#core'
-import {isUnconfirmedCertainty} from '#core/rules'
+import {isLegalBasisUnconfirmed} from '#core/rules'
 import type {Lang} from '#thai'
 import {
+  breachAndExceptionColumns,
   breachStates,
   buildStatementLine,
-  countTallies,
-  failureColumns,
   isFailure,
   type ResultTally,
   type StatementCounts,
@@ -16,6 +15,7 @@ import {
   type StatementRule,
   splitTalliesByYear,
   statementColumns,
+  sumResultsByStatementColumn,
 } from './statement.ts'
 
 const maxNamedUnits = 5
@@ -68,7 +68,7 @@ export function buildRuleReport(figures: StatementFigures, remedies: StatementRe
         ...buildStatementLine(figures, rule.title[lang], byRule.get(rule.id) ?? []),
         authority: t(`compliance.authority.${rule.authority}`),
         breachTitle: rule.breachTitle[lang],
-        doubt: isUnconfirmedCertainty(rule.certainty) ? t(`rules.certainty.${rule.certainty}`) : null,
+        doubt: isLegalBasisUnconfirmed(rule.certainty) ? t(`rules.certainty.${rule.certainty}`) : null,
         enforced: rule.enforced?.[lang] ?? null,
         owner: remedies[rule.id]?.owner ?? proposeRemedyOwner(tallies, rule, lang),
         remedy: remedies[rule.id]?.remedy ?? proposeRemedy(tallies, rule, lang),
@@ -106,11 +106,14 @@ export function summariseStatementFigures(figures: StatementFigures, lang: Lang)
       '',
       ofYear.filter((tally) => isFailure(tally) && tally.isPractice === isPractice),
     )
-  const valuesOf = (line: StatementLine) => ({...line, states: formatNonZeroCounts(line, failureColumns, t)})
+  const valuesOf = (line: StatementLine) => ({...line, states: formatNonZeroCounts(line, breachAndExceptionColumns, t)})
   const law = failures(false)
   const practice = failures(true)
-  const {undecided} = countTallies(ofYear)
-  const older = {open: countTallies(olderOpen).checked, past: countTallies(olderPast).checked}
+  const {undecided} = sumResultsByStatementColumn(ofYear)
+  const older = {
+    open: sumResultsByStatementColumn(olderOpen).checked,
+    past: sumResultsByStatementColumn(olderPast).checked,
+  }
   return [
     law.checked > 0 ? t('statement.summary.law', valuesOf(law)) : t('statement.summary.noLaw'),
     ...(law.unsure > 0 ? [t('statement.summary.unsure', {count: law.unsure})] : []),
@@ -140,9 +143,9 @@ const comparedColumns = [...statementColumns, ...breachStates, 'olderOpen', 'old
 function countsOfRule(figures: StatementFigures, id: string) {
   const own = splitTalliesByYear({...figures, tallies: figures.tallies.filter(({ruleId}) => ruleId === id)})
   return {
-    ...countTallies(own.ofYear),
-    olderOpen: countTallies(own.olderOpen).checked,
-    olderPast: countTallies(own.olderPast).checked,
+    ...sumResultsByStatementColumn(own.ofYear),
+    olderOpen: sumResultsByStatementColumn(own.olderOpen).checked,
+    olderPast: sumResultsByStatementColumn(own.olderPast).checked,
   }
 }
 

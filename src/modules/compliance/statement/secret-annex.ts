@@ -1,15 +1,15 @@
 // The secret annex of an edition. Every edition has one, whether or not there are secret matters.
 import {type Deps, translator} from '#core'
 import {loadOfficeNames} from '#services/approvals'
-import type {PageReader} from '#web'
+import type {PageViewerContext} from '#web'
 import {buildVisibleResultsCondition} from '../visible-results.store.ts'
-import {loadSavedSecretCounts} from './edition.store.ts'
+import {loadStatementSecretResultCounts} from './edition.store.ts'
 import {editionPath, type StatementEdition} from './edition.ts'
-import {readSecretTallies, requireComplianceYear} from './figures.ts'
+import {countSecretResultsByRecord, requireComplianceYear} from './figures.ts'
 import {compareFigures} from './rule-report.ts'
-import {buildPrintedStatement, figuresOfEdition} from './statement.paper.ts'
+import {buildPrintedStatement, loadStatementEditionFigures} from './statement.paper.ts'
 import {inBothLanguages, type StatementFigures} from './statement.ts'
-import {buildExtractOrAnnexText} from './statement-text.ts'
+import {buildStatementExtractOrAnnex} from './statement-text.ts'
 
 const thai = translator('th')
 
@@ -19,7 +19,7 @@ const thai = translator('th')
  */
 export async function buildSecretAnnex(
   deps: Deps,
-  {ability, lang, t}: PageReader,
+  {ability, lang, t}: PageViewerContext,
   row: StatementEdition,
   replacedBy?: string,
 ) {
@@ -27,17 +27,17 @@ export async function buildSecretAnnex(
   const {id, edition, state, signedOn, recordedByName: author} = row
   const visible = buildVisibleResultsCondition(db, deps, ability)
   const period = await requireComplianceYear(deps, db, row.fiscalYear)
-  const current = (await readSecretTallies(deps, db, period, visible)).map(({tally}) => tally)
-  const open = await figuresOfEdition(deps, db, row)
+  const current = (await countSecretResultsByRecord(deps, db, period, visible)).map(({tally}) => tally)
+  const open = await loadStatementEditionFigures(deps, db, row)
   const figures: StatementFigures = {
     ...open,
     rules: open.rules.map((rule) => ({...rule, isAlwaysListed: false})),
-    tallies: state === 'draft' ? current : await loadSavedSecretCounts(db, id, visible),
+    tallies: state === 'draft' ? current : await loadStatementSecretResultCounts(db, id, visible),
     removals: [],
     scope: inBothLanguages((t) => [t('statement.annex.scope'), t('statement.counted'), t('statement.meaning')]),
   }
   const notice = signedOn ? thai('statement.annex.signed', {day: signedOn}) : thai('statement.annex.unsigned')
-  const text = buildExtractOrAnnexText(
+  const text = buildStatementExtractOrAnnex(
     figures,
     replacedBy ? `${replacedBy} · ${notice}` : notice,
     (await loadOfficeNames(deps, db, row.unitId)).office,

@@ -2,19 +2,19 @@
 
 import {z} from 'zod'
 import {translator} from '#core'
-import {frozenJsonReader} from '#lib'
+import {createImmutableJsonReader} from '#lib'
 import {
+  buildLabelledDocumentBlocks,
   type DocumentBlock,
   documentCell,
   headingBlock,
-  labelledBlocks,
   linesToBlocks,
   numericCell,
   textBlock,
 } from '#services/approvals'
 import {documentBlockSchema} from '#services/documents'
 import {formatNumber} from '#thai'
-import {parseStatementRemedies, type StatementStaffTexts} from './edition.ts'
+import {parseStatementRemedies, type StaffWrittenStatementTexts} from './edition.ts'
 import {
   buildRuleReport,
   failureReportSections,
@@ -24,8 +24,8 @@ import {
   summariseStatementFigures,
 } from './rule-report.ts'
 import {
+  breachAndExceptionColumns,
   buildRemovedBreachRow,
-  failureColumns,
   ruleTableCountColumns,
   type StatementCounts,
   type StatementFigures,
@@ -45,7 +45,7 @@ const statementTextSchema = z.object({
 })
 export type StatementText = z.infer<typeof statementTextSchema>
 
-export const readStatementText = frozenJsonReader('statement text', statementTextSchema)
+export const readStatementText = createImmutableJsonReader('statement text', statementTextSchema)
 
 const withDoubt = (title: string, {doubt}: RuleReportRow) => (doubt ? `${title} (${doubt})` : title)
 
@@ -93,10 +93,12 @@ function annexBlocks(figures: StatementFigures, report: RuleReport): DocumentBlo
     ...(failed.length === 0 ? [textBlock(t('statement.none'))] : []),
     ...failed.flatMap((part) => [
       headingBlock(t(`statement.part.${part}`)),
-      ruleTable(report[part], 'breachTitle', part === 'older' ? ['breached', 'missed', 'excepted'] : failureColumns, [
-        'owner',
-        'remedy',
-      ]),
+      ruleTable(
+        report[part],
+        'breachTitle',
+        part === 'older' ? ['breached', 'missed', 'excepted'] : breachAndExceptionColumns,
+        ['owner', 'remedy'],
+      ),
     ]),
     headingBlock(`บัญชีแนบท้าย 2 ${t('statement.part.judged')}`),
     ...(report.judged.length === 0 ? [textBlock(t('statement.none'))] : []),
@@ -129,7 +131,7 @@ function summaryBlocks(figures: StatementFigures): DocumentBlock[] {
 
 export function buildStatementText(
   figures: StatementFigures,
-  written: StatementStaffTexts,
+  written: StaffWrittenStatementTexts,
   office: string,
 ): StatementText {
   const report = buildRuleReport(figures, parseStatementRemedies(written), 'th')
@@ -138,13 +140,13 @@ export function buildStatementText(
     summary: [
       headingBlock('1. ข้อสรุป'),
       ...linesToBlocks(written.conclusion ?? proposeConclusion(figures)),
-      ...labelledBlocks(`รายงานฉบับนี้ใช้แทนฉบับที่ ${written.edition - 1} เนื่องจาก`, written.reason),
+      ...buildLabelledDocumentBlocks(`รายงานฉบับนี้ใช้แทนฉบับที่ ${written.edition - 1} เนื่องจาก`, written.reason),
       headingBlock('2. ผลการตรวจโดยสรุป'),
       ...summaryBlocks(figures),
     ],
     details: [
       headingBlock(`3. ${t('statement.part.law')}`),
-      ruleTable(report.law, 'breachTitle', failureColumns, []),
+      ruleTable(report.law, 'breachTitle', breachAndExceptionColumns, []),
       headingBlock('4. ขอบเขตของรายงาน'),
       ...figures.scope.th.map(textBlock),
       ...(written.remarks
@@ -159,7 +161,11 @@ export function buildStatementText(
  * Builds the text of a user's extract of the compliance statement, or of its secret annex. The content of both depends
  * on what the user may see, so they carry an explanatory notice instead of a conclusion.
  */
-export const buildExtractOrAnnexText = (figures: StatementFigures, notice: string, office: string): StatementText => ({
+export const buildStatementExtractOrAnnex = (
+  figures: StatementFigures,
+  notice: string,
+  office: string,
+): StatementText => ({
   office,
   summary: [textBlock(notice), headingBlock('1. ผลการตรวจโดยสรุป'), ...summaryBlocks(figures)],
   details: [headingBlock('2. ขอบเขต'), ...figures.scope.th.map(textBlock)],

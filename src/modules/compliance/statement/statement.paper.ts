@@ -27,9 +27,9 @@ import {readOfficeFigures} from './figures.ts'
 import {compareFigures} from './rule-report.ts'
 import {
   buildRemovedBreachRow,
-  countTallies,
   readStatementFigures,
   type StatementFigures,
+  sumResultsByStatementColumn,
   sumStatementTotals,
 } from './statement.ts'
 import {buildStatementText, readStatementText, type StatementText} from './statement-text.ts'
@@ -78,7 +78,7 @@ export function buildPrintedStatement(
     signature,
     signedOn: signedOn && formatDay(signedOn, 'th', 'long'),
     ...sumStatementTotals(figures, t),
-    leftOut: figures.leftOut ? countTallies(figures.leftOut) : null,
+    leftOut: figures.leftOut ? sumResultsByStatementColumn(figures.leftOut) : null,
     removed: figures.removals.map((removal) => buildRemovedBreachRow(removal, 'th')),
     blocks: toBlockViews([...summary, ...details]),
     annex: toBlockViews(annex),
@@ -86,7 +86,7 @@ export function buildPrintedStatement(
 }
 
 /** The figures as they were proposed or, for a draft, as they are today. */
-export const figuresOfEdition = async (
+export const loadStatementEditionFigures = async (
   deps: Deps,
   db: Reader,
   {figures, fiscalYear}: StatementEdition,
@@ -114,7 +114,7 @@ async function signatureOf(deps: Deps, db: Reader, {id, state, unitId}: Statemen
 
 async function editionSheet(deps: Deps, db: Reader, row: StatementEdition, signature: string[]) {
   const {id, edition, document, unitId, signedOn, recordedByName: author} = row
-  const figures = await figuresOfEdition(deps, db, row)
+  const figures = await loadStatementEditionFigures(deps, db, row)
   const text = document
     ? readStatementText(document)
     : buildStatementText(figures, row, (await loadOfficeNames(deps, db, unitId)).office)
@@ -178,7 +178,7 @@ export const statementApproval: ApprovalKind = {
   // exception is a statement for a finished year, if more breaches have been found for that year since.
   async drifted(deps, db, {subjectId}) {
     const row = await statementEditionById(db, subjectId)
-    if (!row?.figures || (await figuresOfEdition(deps, db, row)).source === 'standing') return []
+    if (!row?.figures || (await loadStatementEditionFigures(deps, db, row)).source === 'standing') return []
     return (await compareEditionWithRecords(deps, db, row, 'th'))
       .filter(({hasMoreBreaches}) => hasMoreBreaches)
       .map(({text}) => ({key: 'decision.difference.inRecords', values: {text}}))

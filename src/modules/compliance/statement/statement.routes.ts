@@ -3,37 +3,37 @@ import {can, type Deps, translator} from '#core'
 import {showDocument, showDraftDocument, showIssuedDocument} from '#services/documents'
 import {loadTimeline, toHistoryViewModel} from '#services/history'
 import {readSetting} from '#services/settings'
-import {type Ctx, type DefinePages, getPageReader, loadById, parseQueryParams, show, translatorFor} from '#web'
+import {type Ctx, getPageReader, loadById, type PageRouteRegistrar, parseQueryParams, show, translatorFor} from '#web'
 import {findRootUnitId} from '../office-parameter.store.ts'
 import {describeStatementState, editionPage} from './edition.page.ts'
 import {editionRoutes} from './edition.routes.ts'
 import {listStatementEditions, statementEditions} from './edition.store.ts'
 import {
   editionPath,
-  emptyStaffTexts,
+  emptyStatementCommentary,
   formatStatementEditionTitle,
   parseStatementRemedies,
   type StatementEdition,
   statementSubject,
 } from './edition.ts'
-import {readExtractFigures, readOfficeFigures, requireComplianceYear} from './figures.ts'
+import {loadStatementFiguresForUser, readOfficeFigures, requireComplianceYear} from './figures.ts'
 import {removedBreachesPage} from './removed.page.ts'
 import {buildSecretAnnex} from './secret-annex.ts'
 import {
   buildGovernorSignatureLines,
   buildPrintedStatement,
   compareEditionWithRecords,
-  figuresOfEdition,
+  loadStatementEditionFigures,
   statementDocument,
   statementView,
 } from './statement.paper.ts'
-import {buildExtractOrAnnexText, buildStatementText} from './statement-text.ts'
+import {buildStatementExtractOrAnnex, buildStatementText} from './statement-text.ts'
 import {sendStatementWorkbook} from './workbook.ts'
 
 const thai = translator('th')
 const editionRoute = editionPath(':id')
 
-export const statementRoutes: DefinePages = (router, deps) => {
+export const statementRoutes: PageRouteRegistrar = (router, deps) => {
   const load = loadById(deps, statementEditions, 'read')
   router.get('/compliance/years/:year/statement/print', (ctx) => printYear(ctx, deps))
   router.get('/compliance/years/:year/statement.xlsx', (ctx) => exportYear(ctx, deps))
@@ -77,7 +77,7 @@ async function loadYear(ctx: Ctx, deps: Deps) {
     isExtract,
     edition: shown && (await statementEditions.require(db, ability, shown.id, 'read')),
     readFigures: () =>
-      isExtract ? readExtractFigures(deps, ability, period) : readOfficeFigures(deps, db, period.year),
+      isExtract ? loadStatementFiguresForUser(deps, ability, period) : readOfficeFigures(deps, db, period.year),
   }
 }
 
@@ -89,7 +89,7 @@ async function printYear(ctx: Ctx, deps: Deps): Promise<void> {
   const author = ctx.state.caller.actor.name
   const title = thai(isExtract ? 'statement.extractTitle' : 'statement.title', {year: figures.year})
   if (isExtract) {
-    const text = buildExtractOrAnnexText(figures, thai('statement.extractNotice'), office)
+    const text = buildStatementExtractOrAnnex(figures, thai('statement.extractNotice'), office)
     return showDocument(
       ctx,
       deps,
@@ -98,7 +98,7 @@ async function printYear(ctx: Ctx, deps: Deps): Promise<void> {
     )
   }
   const signature = await buildGovernorSignatureLines(deps, deps.db, unitId)
-  const text = buildStatementText(figures, emptyStaffTexts, office)
+  const text = buildStatementText(figures, emptyStatementCommentary, office)
   await showDraftDocument(
     ctx,
     deps,
@@ -151,7 +151,7 @@ async function exportEdition(ctx: Ctx, deps: Deps, row: StatementEdition): Promi
   await sendStatementWorkbook(ctx, deps, {
     name: formatStatementEditionTitle(row, t),
     status: [describeStatementState(row, t), ...(later ? [t('statement.replacedBy', later.values)] : [])].join(' · '),
-    figures: await figuresOfEdition(deps, deps.db, row),
+    figures: await loadStatementEditionFigures(deps, deps.db, row),
     remedies: parseStatementRemedies(row),
   })
 }

@@ -3,13 +3,13 @@ import {type Expression, type Kysely, type SqlBool, sql} from 'kysely'
 import {cached, type Database, type Reader, type SqlCondition} from '#core'
 import {type Day, fiscalYearEnd, fiscalYearStart} from '#thai'
 import {exceptedBreachCondition} from '../follow-up/follow-up.store.ts'
-import {openBreachUrgency} from '../result.ts'
+import {remediableBreachUrgencyRank} from '../result.ts'
 import {
   currentResultSource,
-  type ResultSource,
+  type RuleResultQuerySource,
   resultsReplacedSince,
   selectRetrospectiveResults,
-  type YearCount,
+  type YearlyRuleOutcomeCount,
 } from '../year.store.ts'
 import type {ComplianceYear} from '../year.ts'
 
@@ -21,9 +21,9 @@ type Flag = 'isOlder' | 'isExcepted' | 'isLate' | 'isOpen' | 'isLater' | 'isDraf
 /**
  * The count of one group of results. `groupId` is the ID of the unit or of the record, whichever they were grouped by.
  */
-export type ResultGroup = YearCount & Record<Flag, number> & {subject: string; groupId: string | null}
+export type ResultGroup = YearlyRuleOutcomeCount & Record<Flag, number> & {subject: string; groupId: string | null}
 
-type Source = ResultSource &
+type Source = RuleResultQuerySource &
   Record<'isLate' | 'isOpen' | 'isLater' | 'isDraft', Expression<SqlBool>> & {day: Expression<unknown>}
 
 /**
@@ -35,7 +35,7 @@ function countingDateSql(table: string) {
   return sql`coalesce(${row}.counts_on, ${row}.due_on, case when ${row}.outcome = 'breached' then ${row}.since end)`
 }
 
-const isOwed = sql<SqlBool>`(rule_result.urgency = ${openBreachUrgency} or rule_result.outcome = 'due')`
+const isOwed = sql<SqlBool>`(rule_result.urgency = ${remediableBreachUrgencyRank} or rule_result.outcome = 'due')`
 
 /**
  * Selects the current compliance results that belong to a year. They take precedence over the results stored at the
@@ -106,7 +106,7 @@ function yearEndResults(db: Reader, {year, asOf, source}: Period, isDraft: SqlCo
     day: sql`coalesce(${ownDay}, case when rule_result.outcome = 'breached' then ${foundDay} end)`,
     isLater: sql`1 = 0`,
     isLate: sql`rule_result.late = 1 or (${isOwed} and ${isDoneSince})`,
-    isOpen: sql`${isOwed} and ${hasCurrent(sql`${isSameOccurrence} and other.urgency = ${openBreachUrgency}`)}`,
+    isOpen: sql`${isOwed} and ${hasCurrent(sql`${isSameOccurrence} and other.urgency = ${remediableBreachUrgencyRank}`)}`,
   }
 }
 

@@ -1,7 +1,7 @@
 // The figures of a statement of compliance, and the sums that its page, document and workbook show.
 import {type Role, type Translate, translator} from '#core'
-import {type Certainty, isUnconfirmedCertainty} from '#core/rules'
-import {type AcceptedBy, frozenJsonReader} from '#lib'
+import {isLegalBasisUnconfirmed, type LegalBasisCertainty} from '#core/rules'
+import {type AssertSchemaAccepts, createImmutableJsonReader} from '#lib'
 import type {Day, Lang} from '#thai'
 import type {RemovalCause} from '../removal/removal.ts'
 import type {ComplianceYear} from '../year.ts'
@@ -18,7 +18,7 @@ export const inBothLanguages = <T>(write: (t: Translate, lang: Lang) => T): InBo
 export type StatementRule = {
   id: string
   authority: string
-  certainty: Certainty
+  certainty: LegalBasisCertainty
   title: InBothLanguages
   breachTitle: InBothLanguages
   remedy: InBothLanguages
@@ -50,7 +50,7 @@ export type ResultTally = {
   count: number
 }
 
-export const readFrozenTally = frozenJsonReader('frozen tally', tallySchema)
+export const parseStatementTallySnapshot = createImmutableJsonReader('frozen tally', tallySchema)
 
 export type StatementRemoval = {
   title: InBothLanguages
@@ -78,8 +78,8 @@ export type StatementFigures = Omit<ComplianceYear, 'checkedAt'> & {
   scope: InBothLanguages<string[]>
 }
 
-type ReadStatementFigures = (json: string) => AcceptedBy<typeof statementFiguresSchema, StatementFigures>
-export const readStatementFigures = frozenJsonReader(
+type ReadStatementFigures = (json: string) => AssertSchemaAccepts<typeof statementFiguresSchema, StatementFigures>
+export const readStatementFigures = createImmutableJsonReader(
   'statement figures',
   statementFiguresSchema,
 ) as ReadStatementFigures
@@ -95,7 +95,7 @@ export const statementColumns = ['checked', 'met', 'due', 'breached', 'missed', 
 
 /** The count columns of the tables by rule. Breaches are divided by status here, and not into law and practice. */
 export const ruleTableCountColumns = ['checked', 'met', ...breachStates, 'excepted', 'due', 'undecided'] as const
-export const failureColumns = [...breachStates, 'excepted'] as const
+export const breachAndExceptionColumns = [...breachStates, 'excepted'] as const
 
 export type StatementCounts = Record<(typeof statementColumns | typeof ruleTableCountColumns)[number], number>
 
@@ -108,7 +108,7 @@ export type StatementLine = StatementCounts & {name: string; rules: number; unsu
 export const isFailure = ({status}: Pick<ResultTally, 'status'>): boolean =>
   breachStates.some((state) => state === status)
 
-export function countTallies(tallies: readonly ResultTally[]): StatementCounts {
+export function sumResultsByStatementColumn(tallies: readonly ResultTally[]): StatementCounts {
   const counts = Object.fromEntries(
     [...statementColumns, ...breachStates].map((column) => [column, 0]),
   ) as StatementCounts
@@ -126,8 +126,8 @@ export function buildStatementLine(
   tallies: readonly ResultTally[],
 ): StatementLine {
   const ruleIds = new Set(tallies.map(({ruleId}) => ruleId))
-  const unsure = rules.filter(({id, certainty}) => ruleIds.has(id) && isUnconfirmedCertainty(certainty)).length
-  return {name, ...countTallies(tallies), rules: ruleIds.size, unsure}
+  const unsure = rules.filter(({id, certainty}) => ruleIds.has(id) && isLegalBasisUnconfirmed(certainty)).length
+  return {name, ...sumResultsByStatementColumn(tallies), rules: ruleIds.size, unsure}
 }
 
 export const splitTalliesByYear = ({tallies}: StatementFigures) => ({

@@ -13,9 +13,9 @@ import {controlAssessmentTemplate} from './assessment.paper.ts'
 import {
   assessmentById,
   assessments,
-  controlRows,
+  controlAssessmentRows,
   listAssessmentRows,
-  listUncoveredFindings,
+  listFindingsMissingFromAssessment,
   loadAssessmentWithPrevious,
 } from './assessment.store.ts'
 import {
@@ -68,18 +68,21 @@ export async function saveAssessmentComponents(
 export async function addAssessmentRow(tx: Tx, id: string, input: AssessmentRowInput, findingId: string | null = null) {
   const assessment = await lockForRowChange(tx, id)
   if ((await listAssessmentRows(tx.db, id)).length >= maxControlRows) throw conflict('control.problem.tooMany')
-  if (findingId && !(await listUncoveredFindings(tx.db, tx.ability, assessment)).some((it) => it.id === findingId))
+  if (
+    findingId &&
+    !(await listFindingsMissingFromAssessment(tx.db, tx.ability, assessment)).some((it) => it.id === findingId)
+  )
     throw conflict('control.problem.findingGone')
-  return controlRows.add(tx, {...input, assessmentId: id, unitId: assessment.unitId, findingId}, 'row-added')
+  return controlAssessmentRows.add(tx, {...input, assessmentId: id, unitId: assessment.unitId, findingId}, 'row-added')
 }
 
-export const assessmentRowCorrection = controlRows.correction({parent: lockForRowChange, verb: 'row-changed'})
+export const assessmentRowCorrection = controlAssessmentRows.correction({parent: lockForRowChange, verb: 'row-changed'})
 
-export const assessmentRowWithdrawal = controlRows.withdrawal({
+export const assessmentRowWithdrawal = controlAssessmentRows.withdrawal({
   parent: lockForRowChange,
   async apply(tx, row) {
     if (row.earlierImprovement !== null) throw conflict('control.problem.followUp')
-    await controlRows.remove(tx, row, 'row-removed')
+    await controlAssessmentRows.remove(tx, row, 'row-removed')
   },
 })
 
@@ -99,7 +102,7 @@ export async function copyPreviousAssessment(tx: Tx, id: string): Promise<void> 
   )
   if (rows.length === 0 && !hasChangedFields(assessment, texts)) throw conflict('control.problem.nothingToCopy')
   await assessments.change(tx, assessment, texts, 'copied')
-  if (rows.length > 0) await controlRows.addAll(tx, rows, 'row-added')
+  if (rows.length > 0) await controlAssessmentRows.addAll(tx, rows, 'row-added')
 }
 
 export async function submitAssessment(tx: Tx, deps: Deps, id: string, version: number): Promise<void> {

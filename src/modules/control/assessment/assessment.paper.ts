@@ -2,19 +2,24 @@
 import {formatOfficePosition, loadOfficeNames} from '#services/approvals'
 import {type DocumentTemplate, unarchivedDocumentsQuery} from '#services/documents'
 import {assessmentPath} from '../control.ts'
-import {buildComponentsForm, buildControlDocument, buildControlEvaluationForm, sheetView} from '../sheet.ts'
+import {
+  buildControlComponentsForm,
+  buildControlDocument,
+  buildControlEvaluationForm,
+  controlPrintViewName,
+} from '../sheet.ts'
 import {assessmentById, listAssessmentRows} from './assessment.store.ts'
 
 export const controlAssessmentTemplate: DocumentTemplate = {
   name: 'control-assessment',
-  view: sheetView,
+  view: controlPrintViewName,
   async draw(deps, db, id) {
     const it = await assessmentById(db, id)
     if (!it) return null
     const {agency, fiscalYear, signature, submittedOn: on} = it
     const post = formatOfficePosition('unit-head', await loadOfficeNames(deps, db, it.unitId, on))
     const leaves = [
-      buildComponentsForm(agency, it),
+      buildControlComponentsForm(agency, it),
       buildControlEvaluationForm(agency, fiscalYear, await listAssessmentRows(db, id)),
     ]
     const title = `ปค.4 และ ปค.5 ปีงบประมาณ ${fiscalYear} ${agency}`

@@ -1,17 +1,17 @@
 import {type Action, can, type Deps, type Reader, type Translate} from '#core'
 import {forbidden, type Message, notFound} from '#lib'
 import {showIssuedDocument, signerNote} from '#services/documents'
-import {createSignerSuggestions, paperFields, requiredScansField} from '#services/from-paper'
+import {commonPaperRecordFields, createSignerSuggestions, requiredScansField} from '#services/from-paper'
 import {formatDay} from '#thai'
 import {
   type Ctx,
   correctionForm,
-  type DefinePages,
+  createChildEntryLoader,
   field,
   getPageReader,
   loadById,
-  loadEntry,
-  type PageReader,
+  type PageRouteRegistrar,
+  type PageViewerContext,
   translatorFor,
   withdrawalForm,
 } from '#web'
@@ -43,7 +43,7 @@ import {
   assessmentById,
   assessments,
   listAssessmentRows,
-  listUncoveredFindings,
+  listFindingsMissingFromAssessment,
   loadAssessmentWithPrevious,
 } from './assessment.store.ts'
 import {
@@ -57,7 +57,7 @@ import {
   validateAssessmentRow,
 } from './assessment.ts'
 
-function rowEntry(row: ControlRowTable, at: number, canEdit: boolean, {lang, t}: PageReader): ControlPageEntry {
+function rowEntry(row: ControlRowTable, at: number, canEdit: boolean, {lang, t}: PageViewerContext): ControlPageEntry {
   const {
     process,
     risk,
@@ -107,14 +107,18 @@ async function draftWarnings({db, clock}: Deps, assessment: AssessmentTable): Pr
   ]
 }
 
-async function assessmentPage(db: Reader, assessment: AssessmentTable, reader: PageReader): Promise<ControlPageView> {
+async function assessmentPage(
+  db: Reader,
+  assessment: AssessmentTable,
+  reader: PageViewerContext,
+): Promise<ControlPageView> {
   const {ability, today, t} = reader
   const {id, state, fiscalYear, returnedWords: returnedText, submittedOn} = assessment
   const [named, report, whole, findings] = await Promise.all([
     assessmentById(db, id),
     reportById(db, assessment.reportId),
     loadAssessmentWithPrevious(db, assessment),
-    listUncoveredFindings(db, ability, assessment),
+    listFindingsMissingFromAssessment(db, ability, assessment),
   ])
   if (!named || !report) throw notFound()
   const may = (action: Action<'ControlAssessment'>) =>
@@ -193,7 +197,7 @@ const loadEditableAssessment = (deps: Deps) => async (ctx: Ctx) => {
   return assessment
 }
 
-export const assessmentRoutes: DefinePages = (router, deps) => {
+export const assessmentRoutes: PageRouteRegistrar = (router, deps) => {
   const readable = loadById(deps, assessments, 'read')
   const writable = loadEditableAssessment(deps)
   const form = createControlFormGroup(router, deps, crumbOf)
@@ -243,7 +247,7 @@ export const assessmentRoutes: DefinePages = (router, deps) => {
     path: `${assessmentRoute}/from-paper`,
     load: loadById(deps, assessments, 'transcribe'),
     lead: warning,
-    fields: {...paperFields, scans: requiredScansField},
+    fields: {...commonPaperRecordFields, scans: requiredScansField},
     widgets: createSignerSuggestions(deps, 'control-assessment-sent'),
     version: ({version}) => version,
     run: (tx, {id}, input, {version}) => act.recordAssessmentFromPaper(tx, deps, id, input, version),
@@ -259,7 +263,7 @@ export const assessmentRoutes: DefinePages = (router, deps) => {
   rowRoutes(router, deps)
 }
 
-const rowRoutes: DefinePages = (router, deps) => {
+const rowRoutes: PageRouteRegistrar = (router, deps) => {
   const writable = loadEditableAssessment(deps)
   const form = createControlFormGroup(router, deps, crumbOf)
   const redirect = (_: unknown, {id}: AssessmentTable) => `${assessmentPath(id)}#rows`
@@ -269,7 +273,7 @@ const rowRoutes: DefinePages = (router, deps) => {
     check: validateAssessmentRow,
     redirect,
   }
-  const withRow = loadEntry(deps, writable, listAssessmentRows, 'row')
+  const withRow = createChildEntryLoader(deps, writable, listAssessmentRows, 'row')
   form('addRow', {
     path: `${assessmentRoute}/rows/new`,
     load: writable,
@@ -280,7 +284,7 @@ const rowRoutes: DefinePages = (router, deps) => {
     path: `${assessmentRoute}/findings/:finding`,
     async load(ctx) {
       const assessment = await writable(ctx)
-      const offered = await listUncoveredFindings(deps.db, ctx.state.caller.ability, assessment)
+      const offered = await listFindingsMissingFromAssessment(deps.db, ctx.state.caller.ability, assessment)
       const finding = offered.find(({id}) => id === ctx.params.finding)
       return {...assessment, findingId: String(ctx.params.finding), finding}
     },

@@ -37,7 +37,7 @@ export const assessments = entity('controlAssessment', {
   page: {label: 'control.assessment', messages: 'control', href: assessmentPath},
 })
 
-export const controlRows = withEvents('controlRow', {
+export const controlAssessmentRows = withEvents('controlRow', {
   subject: assessmentSubject,
   of: 'assessmentId',
   event: 'control.assessment',
@@ -166,7 +166,7 @@ export async function loadAssessmentWithPrevious(
  * Lists the open audit findings about the agency or its groups that the user may read, and that no row of the
  * assessment covers yet.
  */
-export async function listUncoveredFindings(db: Reader, ability: Ability, {id, unitId}: AssessmentTable) {
+export async function listFindingsMissingFromAssessment(db: Reader, ability: Ability, {id, unitId}: AssessmentTable) {
   if (!canSome(ability, 'read', 'Finding')) return []
   const groups = db.selectFrom('unit').select('id').where('parentId', '=', unitId).where('kind', '=', 'group')
   const taken = db

@@ -1,5 +1,5 @@
 import {canSome, type Module} from '#core'
-import {buildOverdueByAgency} from '#services/briefing'
+import {buildOverdueByAgencyBriefing} from '#services/briefing'
 import {assessmentPath, assessmentSubject, controlPath} from '../control.ts'
 import {listOverdueControlAssessments} from './assessment.store.ts'
 
@@ -8,5 +8,5 @@ export const lateAssessmentBriefing: NonNullable<Module['briefing']> = async ({d
   if (!canSome(ability, 'read', assessmentSubject)) return []
   const late = await listOverdueControlAssessments(db, ability, from)
   const agencies = late.map(({id, agency}) => ({agency, count: 1, href: assessmentPath(id)}))
-  return [buildOverdueByAgency('monday.list.assessments', controlPath, agencies)]
+  return [buildOverdueByAgencyBriefing('monday.list.assessments', controlPath, agencies)]
 }

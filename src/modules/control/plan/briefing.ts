@@ -1,7 +1,7 @@
 import {canSome, type Module} from '#core'
 import {literalMessage} from '#services/briefing'
 import {fiscalYearOf} from '#thai'
-import {planPath, planSubject} from '../control.ts'
+import {riskPlanPath, riskPlanSubject} from '../control.ts'
 import {riskPlans} from './plan.store.ts'
 import {parseRiskSnapshot} from './plan.ts'
 
@@ -10,7 +10,7 @@ import {parseRiskSnapshot} from './plan.ts'
  * score once results were reported.
  */
 export const riskPlanBriefing: NonNullable<Module['briefing']> = async ({db}, {ability}, {from}) => {
-  if (!canSome(ability, 'read', planSubject)) return []
+  if (!canSome(ability, 'read', riskPlanSubject)) return []
   const plan = await riskPlans
     .all(db, ability)
     .where('approvedOn', 'is not', null)
@@ -19,7 +19,7 @@ export const riskPlanBriefing: NonNullable<Module['briefing']> = async ({db}, {a
     .limit(1)
     .executeTakeFirst()
   if (!plan) return []
-  const href = planPath(plan.id)
+  const href = riskPlanPath(plan.id)
   const reported = new Map(parseRiskSnapshot(plan.figures).map((risk) => [risk.id, risk]))
   const items = parseRiskSnapshot(plan.content)
     .map(({id, risk, likelihood, impact}) => {

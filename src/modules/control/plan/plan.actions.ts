@@ -11,9 +11,9 @@ import {
 import {markFromPaper, type OnPaperHandler, type PaperRecordTable} from '#services/from-paper'
 import {addMonths, type Day, fiscalYearStart} from '#thai'
 import type {Input} from '#web'
-import {controlApprovalTypes, maxControlRows, planPath, planSubject} from '../control.ts'
+import {controlApprovalTypes, maxControlRows, riskPlanPath, riskPlanSubject} from '../control.ts'
 import {buildCorrectedSignatureColumns, type ControlPaperApproval} from '../from-paper.ts'
-import type {PlanTable} from '../tables.ts'
+import type {RiskPlanTable} from '../tables.ts'
 import {findYearlyRecord} from '../year.store.ts'
 import {findLastPlanApproval, listPlannedRisks, planById, plannedRisks, riskPlans} from './plan.store.ts'
 import {hasPlanYearBegun, type RiskInput, type riskResultFields, unapprovedPlanColumns} from './plan.ts'
@@ -38,7 +38,7 @@ export async function beginRiskPlan(tx: Tx, unitId: string, fiscalYear: number, 
   return planId
 }
 
-async function lockPlanInState(tx: Tx, id: string, state: 'draft' | 'approved'): Promise<PlanTable> {
+async function lockPlanInState(tx: Tx, id: string, state: 'draft' | 'approved'): Promise<RiskPlanTable> {
   const plan = await riskPlans.lockForUpdate(tx, id, 'edit', null)
   if (plan.state !== state) throw conflict(`control.problem.plan.${plan.state}`)
   return plan
@@ -48,7 +48,7 @@ async function lockPlanInState(tx: Tx, id: string, state: 'draft' | 'approved'):
  * Locks a plan and increments its version before its risks change, so that no one submits risks that they have not
  * seen.
  */
-async function lockForRiskChange(tx: Tx, id: string, state: 'draft' | 'approved'): Promise<PlanTable> {
+async function lockForRiskChange(tx: Tx, id: string, state: 'draft' | 'approved'): Promise<RiskPlanTable> {
   const plan = await lockPlanInState(tx, id, state)
   await riskPlans.update(tx, plan, {})
   return plan
@@ -92,7 +92,7 @@ export async function reviseRiskPlan(tx: Tx, id: string, reason: string, version
 export const planWithdrawal = riskPlans.withdrawal({
   action: 'edit',
   async apply(tx, plan, {reason}: ReasonOnlyInput) {
-    if ((await listRecordDecisions(tx.db, planSubject, plan.id)).length > 0)
+    if ((await listRecordDecisions(tx.db, riskPlanSubject, plan.id)).length > 0)
       throw conflict('control.problem.planWentUp')
     for (const risk of await listPlannedRisks(tx.db, plan.id)) await plannedRisks.remove(tx, risk, 'risk-removed')
     await riskPlans.remove(tx, plan, 'removed', {reason})
@@ -100,7 +100,7 @@ export const planWithdrawal = riskPlans.withdrawal({
 })
 
 export async function assertPlanHasRisks(db: Reader, id: string): Promise<void> {
-  const remedy = {label: 'control.step.addRisk.title', href: `${planPath(id)}/risks/new`}
+  const remedy = {label: 'control.step.addRisk.title', href: `${riskPlanPath(id)}/risks/new`}
   if ((await listPlannedRisks(db, id)).length === 0) throw conflict('control.problem.noRisks', {remedy})
 }
 
@@ -184,11 +184,11 @@ async function lockUnreportedPlan(tx: Tx, entry: PaperRecordTable) {
 
 export const riskPlanApprovalOnPaperHandler: OnPaperHandler = {
   label: 'control.act.plan',
-  subject: planSubject,
+  subject: riskPlanSubject,
   power: createApprovalSigningPolicyLoader(controlApprovalTypes.plan),
   async mayKeep(db, ability, {subjectId}) {
     const plan = await planById(db, subjectId)
-    return plan !== undefined && can(ability, 'edit', planSubject, plan)
+    return plan !== undefined && can(ability, 'edit', riskPlanSubject, plan)
   },
   async correct(tx, entry, facts, deps) {
     const plan = await lockUnreportedPlan(tx, entry)
@@ -202,7 +202,7 @@ export const riskPlanApprovalOnPaperHandler: OnPaperHandler = {
   },
 }
 
-function assertReportable({approvedOn, fiscalYear}: PlanTable, doneOn: Day): void {
+function assertReportable({approvedOn, fiscalYear}: RiskPlanTable, doneOn: Day): void {
   const startsOn = fiscalYearStart(fiscalYear)
   const day = approvedOn !== null && approvedOn > startsOn ? approvedOn : startsOn
   if (doneOn < day) throw invalidField('doneOn', 'control.problem.reportTooEarly', {day})

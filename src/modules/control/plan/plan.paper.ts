@@ -15,17 +15,17 @@ import {
 import {buildBodyFromStandardWording, type DocumentTemplate, unarchivedDocumentsQuery} from '#services/documents'
 import {listPaperEntries} from '#services/from-paper'
 import type {LivePage} from '#services/live-pages'
-import {controlApprovalTypes, governorApprovalRoutes, planPath, planSubject} from '../control.ts'
+import {controlApprovalTypes, governorApprovalRoutes, riskPlanPath, riskPlanSubject} from '../control.ts'
 import {
   buildControlDocument,
+  controlPrintViewName,
   formatLongThaiDate,
   formatShortThaiDate,
+  getThaiInternalControlMessage,
   joinNonEmptyLines,
-  sheetView,
   textTableBlock,
-  thaiControlText,
 } from '../sheet.ts'
-import type {PlanTable, RiskTable} from '../tables.ts'
+import type {RiskPlanTable, RiskTable} from '../tables.ts'
 import {findYearlyRecord} from '../year.store.ts'
 import {listPlannedRisks, planById, riskPlans} from './plan.store.ts'
 import {parseRiskSnapshot, unapprovedPlanColumns} from './plan.ts'
@@ -39,11 +39,11 @@ export function formatRiskLevel(likelihood: number | null, impact: number | null
 type Column = [head: string, of: (risk: RiskTable) => string | null]
 
 const sharedColumns: Column[] = [
-  ['ประเภท', ({kind}) => thaiControlText(`kind.${kind}`)],
+  ['ประเภท', ({kind}) => getThaiInternalControlMessage(`kind.${kind}`)],
   ['ภารกิจ/ขั้นตอน', ({process}) => process],
   ['ความเสี่ยง', ({risk}) => risk],
   ['ระดับ (โอกาส × ผลกระทบ)', ({likelihood, impact}) => formatRiskLevel(likelihood, impact)],
-  ['มาตรการ', ({response, measure}) => `${thaiControlText(`response.${response}`)}: ${measure}`],
+  ['มาตรการ', ({response, measure}) => `${getThaiInternalControlMessage(`response.${response}`)}: ${measure}`],
 ]
 
 const owner: Column = ['ผู้รับผิดชอบ', (risk) => risk.owner]
@@ -63,7 +63,11 @@ const forms = {
       ...sharedColumns,
       [
         'ผลการดำเนินการ',
-        (risk) => joinNonEmptyLines(risk.progress && thaiControlText(`progress.${risk.progress}`), risk.progressWords),
+        (risk) =>
+          joinNonEmptyLines(
+            risk.progress && getThaiInternalControlMessage(`progress.${risk.progress}`),
+            risk.progressWords,
+          ),
       ],
       ['ระดับที่เหลืออยู่', (risk) => formatRiskLevel(risk.likelihoodAfter, risk.impactAfter)],
     ] as Column[],
@@ -92,13 +96,13 @@ function blocksOf(which: PlanDocumentKind, risks: readonly RiskTable[], hasDoubt
   ]
 }
 
-const titleOf = (which: PlanDocumentKind, {fiscalYear}: PlanTable) =>
+const titleOf = (which: PlanDocumentKind, {fiscalYear}: RiskPlanTable) =>
   `${forms[which].title} ประจำปีงบประมาณ พ.ศ. ${fiscalYear}`
 
 /** Whether the plan or its results have changes that the governor has not signed. */
 export const hasUnsignedPlanChanges = (
   which: PlanDocumentKind,
-  plan: PlanTable,
+  plan: RiskPlanTable,
   risks: readonly RiskTable[],
 ): boolean =>
   which === 'plan'
@@ -107,7 +111,7 @@ export const hasUnsignedPlanChanges = (
 
 const sheet = (which: PlanDocumentKind): DocumentTemplate => ({
   name: controlApprovalTypes[which],
-  view: sheetView,
+  view: controlPrintViewName,
   async draw(deps, db, id) {
     const plan = await planById(db, id)
     const risks = await listPlannedRisks(db, id)
@@ -122,7 +126,7 @@ const sheet = (which: PlanDocumentKind): DocumentTemplate => ({
       name: await findOfficeHolderName(deps, db, 'governor', plan.unitId, on ?? undefined),
       isUp: isProposedPlan(which, plan),
     }
-    return buildControlDocument(title, planPath(id), [leaf], signing)
+    return buildControlDocument(title, riskPlanPath(id), [leaf], signing)
   },
   unkept: unarchivedDocumentsQuery(controlApprovalTypes[which], 'riskPlan', forms[which].day),
 })
@@ -135,12 +139,12 @@ export const riskPlanPrintTemplates = {plan: sheet('plan'), results: sheet('resu
  */
 async function reopenPlan(tx: Tx, id: string): Promise<void> {
   const plan = await riskPlans.locked(tx, id, null)
-  const [last, ...earlier] = await listRecordDecisions(tx.db, planSubject, id)
+  const [last, ...earlier] = await listRecordDecisions(tx.db, riskPlanSubject, id)
   const isApproved = last?.state === 'approved'
   const hasFollowed =
     earlier.some(({state}) => isIssuedState(state)) ||
     (await listPlannedRisks(tx.db, id)).some(({progress}) => progress !== null) ||
-    (await listPaperEntries(tx.db, {subject: planSubject, id})).length > 0
+    (await listPaperEntries(tx.db, {subject: riskPlanSubject, id})).length > 0
   if (plan.state !== (isApproved ? 'approved' : 'draft') || (isApproved && hasFollowed))
     throw conflict('decision.problem.tookEffect')
   await riskPlans.change(tx, plan, {state: 'proposed', ...(isApproved && unapprovedPlanColumns)}, 'proposed')
@@ -155,32 +159,32 @@ const shippedRequests = {
   results: `${requestOpening}\nจึงเรียนมาเพื่อโปรดทราบ`,
 }
 
-export const isProposedPlan = (which: PlanDocumentKind, {state}: PlanTable): boolean => state === forms[which].up
+export const isProposedPlan = (which: PlanDocumentKind, {state}: RiskPlanTable): boolean => state === forms[which].up
 
 /**
  * Whether the plan has the status in which this document can be submitted: `draft` for the plan, or `approved` for its
  * results.
  */
-export const canProposePlanDocument = (which: PlanDocumentKind, {state}: PlanTable): boolean =>
+export const canProposePlanDocument = (which: PlanDocumentKind, {state}: RiskPlanTable): boolean =>
   state === (which === 'plan' ? 'draft' : 'approved')
 
 const approvalKind = (which: PlanDocumentKind): ApprovalKind => ({
   label: `control.${which}`,
-  subject: planSubject,
+  subject: riskPlanSubject,
   routes: governorApprovalRoutes('decision'),
-  href: planPath,
+  href: riskPlanPath,
   printed: riskPlanPrintTemplates[which],
   doubt: async (_db, _id, t) => t('control.levelsDoubt'),
   async requireAuthor(_, db, {ability}, id) {
     const plan = await riskPlans.require(db, ability, id, 'edit')
-    const record = {subject: planSubject, subjectId: id, unitId: plan.unitId}
-    return {record, href: planPath(id), stage: canProposePlanDocument(which, plan) ? 'draft' : 'frozen'}
+    const record = {subject: riskPlanSubject, subjectId: id, unitId: plan.unitId}
+    return {record, href: riskPlanPath(id), stage: canProposePlanDocument(which, plan) ? 'draft' : 'frozen'}
   },
   async stake(typing, id) {
     const plan = await planById(typing.db, id)
     if (!plan || which !== 'plan') return {}
     const isFirst = plan.approvedOn === null || (plan.state === 'approved' && plan.signedOn === plan.approvedOn)
-    return assessPlanApprovalConflictOfInterest(typing, {subject: planSubject, table: 'riskPlan', id}, !isFirst)
+    return assessPlanApprovalConflictOfInterest(typing, {subject: riskPlanSubject, table: 'riskPlan', id}, !isFirst)
   },
   async draw(db, id, names) {
     const plan = await planById(db, id)

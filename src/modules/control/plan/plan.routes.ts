@@ -6,17 +6,17 @@ import {createSignerSuggestions} from '#services/from-paper'
 import {addMonths, fiscalYearOf, formatDay} from '#thai'
 import {
   correctionForm,
-  type DefinePages,
+  createChildEntryLoader,
   field,
   getPageReader,
   loadById,
-  loadEntry,
-  type PageReader,
+  type PageRouteRegistrar,
+  type PageViewerContext,
   parseQueryParams,
   translatorFor,
   withdrawalForm,
 } from '#web'
-import {controlApprovalTypes, controlPath, planPath, planSubject} from '../control.ts'
+import {controlApprovalTypes, controlPath, riskPlanPath, riskPlanSubject} from '../control.ts'
 import {controlProposalForm, createControlFormGroup, createEditableProvinceIdLoader} from '../forms.ts'
 import {
   buildControlFormLink,
@@ -26,7 +26,7 @@ import {
   showControlRecord,
   toLabelledFacts,
 } from '../page.ts'
-import type {PlanTable, RiskTable} from '../tables.ts'
+import type {RiskPlanTable, RiskTable} from '../tables.ts'
 import * as act from './plan.actions.ts'
 import {
   canProposePlanDocument,
@@ -40,13 +40,17 @@ import {hasPlanYearBegun, riskFields, riskResultFields, validatePlannedRisk} fro
 
 const tones = {high: 'attention', medium: 'info', low: 'neutral'}
 
-function planPage(plan: PlanTable, risks: RiskTable[], {ability, lang, today, t}: PageReader): ControlPageView {
+function planPage(
+  plan: RiskPlanTable,
+  risks: RiskTable[],
+  {ability, lang, today, t}: PageViewerContext,
+): ControlPageView {
   const {id, state, fiscalYear, approvedOn, reportedOn} = plan
-  const canEdit = can(ability, 'edit', planSubject, plan)
+  const canEdit = can(ability, 'edit', riskPlanSubject, plan)
   const canEditDraft = canEdit && state === 'draft'
   const canRevise = canEdit && state === 'approved'
   const canRecordResults = canRevise && hasPlanYearBegun(plan, today)
-  const link = (name: string, path: string) => buildControlFormLink(name, `${planPath(id)}/${path}`, t)
+  const link = (name: string, path: string) => buildControlFormLink(name, `${riskPlanPath(id)}/${path}`, t)
   const short = (day: string | null) => day && formatDay(day, lang, 'short')
   const entry = ({process, measure, owner, progressWords: progressText, ...it}: RiskTable): ControlPageEntry => ({
     name: it.risk,
@@ -106,20 +110,20 @@ function planPage(plan: PlanTable, risks: RiskTable[], {ability, lang, today, t}
       },
     ],
     prints: [
-      {label: t('control.plan'), href: `${planPath(id)}/print`},
-      unreported < risks.length && {label: t('control.results'), href: `${planPath(id)}/results/print`},
+      {label: t('control.plan'), href: `${riskPlanPath(id)}/print`},
+      unreported < risks.length && {label: t('control.results'), href: `${riskPlanPath(id)}/results/print`},
     ],
   }
 }
 
-const planRoute = planPath(':id')
+const planRoute = riskPlanPath(':id')
 
-const crumbOf = ({id, fiscalYear}: PlanTable, t: Translate) => ({
+const crumbOf = ({id, fiscalYear}: RiskPlanTable, t: Translate) => ({
   label: t('control.name.plan', {fiscalYear}),
-  href: planPath(id),
+  href: riskPlanPath(id),
 })
 
-export const planRoutes: DefinePages = (router, deps) => {
+export const planRoutes: PageRouteRegistrar = (router, deps) => {
   const readable = loadById(deps, riskPlans, 'read')
   const editable = loadById(deps, riskPlans, 'edit')
   const form = createControlFormGroup(router, deps, crumbOf)
@@ -128,8 +132,8 @@ export const planRoutes: DefinePages = (router, deps) => {
     return field.integer(now - 1, now + 1)
   }
   createControlFormGroup(router, deps)('begin', {
-    path: planPath('new'),
-    load: createEditableProvinceIdLoader(deps, planSubject),
+    path: riskPlanPath('new'),
+    load: createEditableProvinceIdLoader(deps, riskPlanSubject),
     fields: {fiscalYear: nearYear(), copy: field.checkbox()},
     adapt: () => ({fiscalYear: nearYear()}),
     values: (_, ctx) => ({
@@ -137,7 +141,7 @@ export const planRoutes: DefinePages = (router, deps) => {
       copy: true,
     }),
     run: (tx, unitId, {fiscalYear, copy}) => act.beginRiskPlan(tx, unitId, fiscalYear, copy),
-    redirect: planPath,
+    redirect: riskPlanPath,
     created: true,
   })
   router.get(planRoute, async (ctx) => {
@@ -145,7 +149,7 @@ export const planRoutes: DefinePages = (router, deps) => {
     await showControlRecord(
       ctx,
       deps,
-      planSubject,
+      riskPlanSubject,
       plan,
       planPage(plan, await listPlannedRisks(deps.db, plan.id), getPageReader(ctx, deps)),
     )
@@ -180,7 +184,7 @@ export const planRoutes: DefinePages = (router, deps) => {
               t,
               requestDocumentName(controlApprovalTypes[which]),
               plan.id,
-              `${planPath(plan.id)}/${print}`,
+              `${riskPlanPath(plan.id)}/${print}`,
             )
           : null,
       }),
@@ -228,7 +232,7 @@ export const planRoutes: DefinePages = (router, deps) => {
   })
 
   const ofRisk = {
-    load: loadEntry(deps, editable, listPlannedRisks, 'risk'),
+    load: createChildEntryLoader(deps, editable, listPlannedRisks, 'risk'),
     lead: ({entry}: {entry: RiskTable}) => ({risk: entry.risk}),
   }
   form('changeRisk', {

@@ -1,18 +1,18 @@
 import {buildNameLookup, entity, type Reader, translator, withEvents} from '#core'
-import {controlApprovalTypes, planPath, planSubject} from '../control.ts'
+import {controlApprovalTypes, riskPlanPath, riskPlanSubject} from '../control.ts'
 import {sortRisksByScore} from './plan.ts'
 
 export const riskPlans = entity('riskPlan', {
-  subject: planSubject,
+  subject: riskPlanSubject,
   event: 'control.plan',
   name: buildNameLookup('riskPlan', ({fiscalYear}) => translator('th')('control.name.plan', {fiscalYear})),
   lists: ['signature'],
   unlogged: ['content', 'figures'],
-  page: {label: 'control.plan', messages: 'control', href: planPath},
+  page: {label: 'control.plan', messages: 'control', href: riskPlanPath},
 })
 
 export const plannedRisks = withEvents('plannedRisk', {
-  subject: planSubject,
+  subject: riskPlanSubject,
   of: 'planId',
   event: 'control.plan',
   known: ['risk'],
@@ -37,7 +37,7 @@ export const findLastPlanApproval = (db: Reader, planId: string) =>
     .selectFrom('decision')
     .innerJoin('decisionStep', 'decisionStep.decisionId', 'decision.id')
     .select(['decisionStep.signedOn', 'decisionStep.signature'])
-    .where('decision.subject', '=', planSubject)
+    .where('decision.subject', '=', riskPlanSubject)
     .where('decision.subjectId', '=', planId)
     .where('decision.matter', '=', controlApprovalTypes.plan)
     .where('decision.state', '=', 'approved')

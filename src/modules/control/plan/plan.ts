@@ -1,12 +1,12 @@
 // A fiscal year's risk plan: its risks, the measures against them, and the results.
 
 import {z} from 'zod'
-import {type AcceptedBy, frozenJsonReader} from '#lib'
+import {type AssertSchemaAccepts, createImmutableJsonReader} from '#lib'
 import {type Day, fiscalYearOf} from '#thai'
 import {field, type Input} from '#web'
 import {buildFieldError, choice} from '#web/fields'
 import {progressStatuses} from '../control.ts'
-import type {PlanTable, RiskTable} from '../tables.ts'
+import type {RiskPlanTable, RiskTable} from '../tables.ts'
 import {frozenRisksSchema} from './frozen-risks.schema.ts'
 
 const riskKinds = ['strategic', 'operational', 'financial', 'compliance', 'technology', 'corruption'] as const
@@ -44,7 +44,7 @@ export const riskResultFields = {
 }
 
 /** Whether the plan's fiscal year has begun. A plan can be approved earlier, but has no results until then. */
-export const hasPlanYearBegun = ({fiscalYear}: PlanTable, today: Day): boolean => fiscalYear <= fiscalYearOf(today)
+export const hasPlanYearBegun = ({fiscalYear}: RiskPlanTable, today: Day): boolean => fiscalYear <= fiscalYearOf(today)
 
 export const sortRisksByScore = (risks: readonly RiskTable[]): RiskTable[] =>
   risks.toSorted((a, b) => b.likelihood * b.impact - a.likelihood * a.impact)
@@ -55,7 +55,7 @@ export const parseRiskSnapshot = (json: string | null): RiskTable[] => readFroze
 /** The column values of a plan that has never been approved. */
 export const unapprovedPlanColumns = {approvedOn: null, signedOn: null, signature: null, content: null}
 
-export const readFrozenRisks = frozenJsonReader<AcceptedBy<typeof frozenRisksSchema, RiskTable[]>>(
+export const readFrozenRisks = createImmutableJsonReader<AssertSchemaAccepts<typeof frozenRisksSchema, RiskTable[]>>(
   'frozen risks',
   frozenRisksSchema,
 )

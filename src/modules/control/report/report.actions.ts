@@ -10,7 +10,7 @@ import {
   type Tx,
 } from '#core'
 import {conflict, invalidField} from '#lib'
-import {type DirectoryUnit, isGroup, loadUnitDirectoryOnDate} from '#modules/personnel'
+import {type DirectoryUnit, isSubunitWithinOffice, loadUnitDirectoryOnDate} from '#modules/personnel'
 import {
   type ApprovalRouting,
   correctPriorPaperApproval,
@@ -30,11 +30,11 @@ import type {AssessmentTable, ReportTable, ReviewTable} from '../tables.ts'
 import {chiefAuditorTitle, controlReportPrintTemplates} from './report.paper.ts'
 import {controlReports, controlReviews, findControlReview, reportById} from './report.store.ts'
 import {
+  type consolidatedReportFields,
+  getManagementControlConclusion,
   getReportFirstSentDate,
   isControlReportOpen,
   type MergedReport,
-  managementVerdict,
-  type mergeFields,
   parseMergedReport,
   type ReviewInput,
 } from './report.ts'
@@ -44,7 +44,11 @@ type AssessmentRequest = {dueOn: Day; agencies: string[]}
 /** Lists the province's open agencies that can be asked for an assessment, in directory order. */
 export const listAssessableAgencies = async (db: Reader, provinceId: string): Promise<DirectoryUnit[]> =>
   [...(await loadUnitDirectoryOnDate(db)).values()].filter(
-    (unit) => unit.provinceId === provinceId && unit.id !== provinceId && !isGroup(unit) && unit.closedOn === null,
+    (unit) =>
+      unit.provinceId === provinceId &&
+      unit.id !== provinceId &&
+      !isSubunitWithinOffice(unit) &&
+      unit.closedOn === null,
   )
 
 async function createAssessments(tx: Tx, report: Pick<ReportTable, 'id' | 'unitId' | 'fiscalYear'>, ids: string[]) {
@@ -149,12 +153,12 @@ export async function loadAssessmentsToMerge(db: Reader, reportId: string) {
 export async function mergeAssessmentsIntoReport(
   tx: Tx,
   id: string,
-  input: Input<typeof mergeFields>,
+  input: Input<typeof consolidatedReportFields>,
   version: number,
 ) {
   const report = await lockOpenReport(tx, id, version)
   const {rows: chosen, verdict: text, ...texts} = input
-  const verdict = text ?? managementVerdict(parseMergedReport(report)) ?? 'adequate'
+  const verdict = text ?? getManagementControlConclusion(parseMergedReport(report)) ?? 'adequate'
   const {sent, lines, missing} = await loadAssessmentsToMerge(tx.db, id)
   const rows = lines.filter((row) => chosen.includes(row.id))
   if (rows.length < chosen.length) throw invalidField('rows', 'form.choiceUnknown')
@@ -279,7 +283,7 @@ export const amendmentWithdrawal = controlReports.withdrawal({
  * A version that increases with every change to the report or its review, so that the chief audit executive cannot sign
  * an unseen change.
  */
-export const reportAndReviewVersion = (report: ReportTable, review: ReviewTable | undefined): number =>
+export const sumReportAndReviewVersions = (report: ReportTable, review: ReviewTable | undefined): number =>
   report.version + (review?.version ?? 0)
 
 async function lockForUpdate(tx: Tx, id: string, action: Action<'ControlReview'>) {
@@ -315,7 +319,7 @@ async function assertReviewDay(tx: Tx, report: ReportTable, signedOn: Day): Prom
  */
 export async function signReview(tx: Tx, deps: Deps, id: string, version: number, statedDay: Day | null = null) {
   const {report, review} = await lockForUpdate(tx, id, 'sign')
-  if (reportAndReviewVersion(report, review) !== version) throw conflict('control.problem.changedUnseen')
+  if (sumReportAndReviewVersions(report, review) !== version) throw conflict('control.problem.changedUnseen')
   const isRedated = report.state === 'reviewed' && statedDay !== null && statedDay !== review?.signedOn
   if ((report.state !== 'merged' && !isRedated) || !review) throw conflict('control.problem.nothingToSign')
   if (statedDay) await assertReviewDay(tx, report, statedDay)

@@ -1,6 +1,6 @@
 import {can, type Deps} from '#core'
 import {daysBetween, fiscalYearEnd, formatDay} from '#thai'
-import type {PageReader} from '#web'
+import type {PageViewerContext} from '#web'
 import {listReportAssessments} from '../assessment/assessment.store.ts'
 import {isAssessmentOverdue} from '../assessment/assessment.ts'
 import {assessmentPath, mapControlComponents, reportPath, reportSubject, reviewSubject} from '../control.ts'
@@ -15,12 +15,16 @@ import type {AssessmentTable, ReportTable, ReviewTable} from '../tables.ts'
 import {loadReportDeadlines} from '../tasks.ts'
 import {isReportAmendable, isReportUntouched} from './report.actions.ts'
 import {findControlReview} from './report.store.ts'
-import {isControlReportOpen, isDisputedByAuditors, managementVerdict, parseMergedReport} from './report.ts'
+import {getManagementControlConclusion, isControlReportOpen, isDisputedByAuditors, parseMergedReport} from './report.ts'
 
 const stepsDone = {collecting: 0, merged: 2, reviewed: 3, proposed: 3, signed: 4, sent: 5}
 
 /** Builds the section that lists the agencies' assessments, with unsubmitted ones first. */
-function agenciesSection(report: ReportTable, called: (AssessmentTable & {agency: string})[], {today, t}: PageReader) {
+function agenciesSection(
+  report: ReportTable,
+  called: (AssessmentTable & {agency: string})[],
+  {today, t}: PageViewerContext,
+) {
   const owing = called.filter(({submittedOn}) => submittedOn === null)
   const late = (until: string) => t('control.lateBy', {number: daysBetween(report.dueOn, until)})
   const entries = [...owing, ...called.filter(({submittedOn}) => submittedOn !== null)].map((it) => {
@@ -39,7 +43,11 @@ function agenciesSection(report: ReportTable, called: (AssessmentTable & {agency
   return {id: 'agencies', title: t('control.field.agencies'), note, entries}
 }
 
-function reviewSection(review: ReviewTable | undefined, isAuditor: boolean, {lang, t}: PageReader): ControlPageSection {
+function reviewSection(
+  review: ReviewTable | undefined,
+  isAuditor: boolean,
+  {lang, t}: PageViewerContext,
+): ControlPageSection {
   const section = {id: 'review', title: t('control.form.6')}
   if (!review || (review.state === 'draft' && !isAuditor)) return {...section, note: t('control.none.review')}
   const {state, opinion, risksSeen, observations, signedOn} = review
@@ -52,7 +60,7 @@ function reviewSection(review: ReviewTable | undefined, isAuditor: boolean, {lan
   return {...section, facts: toLabelledFacts({...payload, signedOn: signedOn && formatDay(signedOn, lang, 'short')}, t)}
 }
 
-export async function reportPage(deps: Deps, report: ReportTable, reader: PageReader): Promise<ControlPageView> {
+export async function reportPage(deps: Deps, report: ReportTable, reader: PageViewerContext): Promise<ControlPageView> {
   const {ability, lang, t} = reader
   const {id, state, fiscalYear, signedOn, sentOn, letter, addressee} = report
   const [called, review, lastDay] = await Promise.all([
@@ -71,7 +79,7 @@ export async function reportPage(deps: Deps, report: ReportTable, reader: PageRe
   const done = stepsDone[state]
   const isOver = reader.today >= fiscalYearEnd(fiscalYear)
   const missing = merged?.missing.length ?? 0
-  const verdict = merged && !merged.onPaper ? t(`control.verdict.${managementVerdict(merged)}`) : null
+  const verdict = merged && !merged.onPaper ? t(`control.verdict.${getManagementControlConclusion(merged)}`) : null
   const print = (form: number) => ({label: t(`control.form.${form}`), href: `${reportPath(id)}/print/${form}`})
   const merge = canEdit && open && called.some(({submittedOn}) => submittedOn) && link('merge', 'merge')
   const write = isAuditor && open && merged && link('review', 'review')

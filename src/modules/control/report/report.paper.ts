@@ -21,16 +21,16 @@ import {listPaperEntries} from '#services/from-paper'
 import {fiscalYearEnd} from '#thai'
 import {controlApprovalTypes, governorApprovalRoutes, reportPath, reportSubject} from '../control.ts'
 import {
-  buildComponentsForm,
+  buildControlComponentsForm,
   buildControlDocument,
   buildControlEvaluationForm,
   buildUnverifiedWordingWarnings,
   type ControlFormPage,
   type ControlFormRow,
+  controlPrintViewName,
   formatFiscalYearEnd,
   formatLongThaiDate,
   paperOnlyFormPlaceholder,
-  sheetView,
 } from '../sheet.ts'
 import type {ReportTable, ReviewTable} from '../tables.ts'
 import {controlReports, findControlReview, reportById} from './report.store.ts'
@@ -119,7 +119,7 @@ function formSix(
 
 const signedByGovernor = {
   1: formOne,
-  4: (report: ReportTable, {province}: MergedReport) => buildComponentsForm(province, report),
+  4: (report: ReportTable, {province}: MergedReport) => buildControlComponentsForm(province, report),
   5: ({fiscalYear}: ReportTable, {province, rows}: MergedReport) =>
     buildControlEvaluationForm(province, fiscalYear, rows),
 }
@@ -129,7 +129,7 @@ const titleOf = (form: number, {fiscalYear}: ReportTable, {province}: MergedRepo
 
 const sheet = (form: 1 | 4 | 5): DocumentTemplate => ({
   name: `control-form-${form}`,
-  view: sheetView,
+  view: controlPrintViewName,
   async draw(deps, db, id) {
     const report = await reportById(db, id)
     const merged = report && parseMergedReport(report)
@@ -151,7 +151,7 @@ const sheet = (form: 1 | 4 | 5): DocumentTemplate => ({
 
 const reviewSheet: DocumentTemplate = {
   name: 'control-form-6',
-  view: sheetView,
+  view: controlPrintViewName,
   async draw(_deps, db, id) {
     const report = await reportById(db, id)
     const review = await findControlReview(db, id)

@@ -8,15 +8,15 @@ import {addMonths, fiscalYearEnd, fiscalYearOf} from '#thai'
 import {
   type Ctx,
   correctionReason,
-  type DefinePages,
   field,
   getPageReader,
   loadById,
+  type PageRouteRegistrar,
   parseQueryParams,
   translatorFor,
   withdrawalForm,
 } from '#web'
-import {buildFieldError, requiredTickedIds} from '#web/fields'
+import {buildFieldError, requiredCheckboxIdsSchema} from '#web/fields'
 import {listReportAssessments} from '../assessment/assessment.store.ts'
 import {
   controlApprovalTypes,
@@ -37,11 +37,11 @@ import {reportPage} from './report.page.ts'
 import {controlReportPrintTemplates} from './report.paper.ts'
 import {controlReports, findControlReview} from './report.store.ts'
 import {
+  consolidatedReportFields,
   controlReportFormNumbers,
+  getManagementControlConclusion,
   listSentFormNumbers,
-  managementVerdict,
   maxMergedTextLength,
-  mergeFields,
   parseMergedReport,
   reviewFields,
   validateControlReview,
@@ -56,7 +56,7 @@ const crumbOf = ({id, fiscalYear}: ReportTable, t: Translate) => ({
 
 const callFields = {
   dueOn: field.plannedDay({label: 'control.field.agenciesDueOn'}),
-  agencies: field.custom({kind: 'checkboxes'}, requiredTickedIds()),
+  agencies: field.custom({kind: 'checkboxes'}, requiredCheckboxIdsSchema()),
 }
 
 /**
@@ -97,13 +97,13 @@ function mergeValues({sent, lines, ...report}: ReportTable & Awaited<ReturnType<
   })
   return {
     ...texts,
-    verdict: managementVerdict(merged),
+    verdict: getManagementControlConclusion(merged),
     addressee: report.addressee ?? 'ปลัดกระทรวงมหาดไทย',
     rows: pluckIds(lines).filter((id) => !leftOut.includes(id)),
   }
 }
 
-export const reportRoutes: DefinePages = (router, deps) => {
+export const reportRoutes: PageRouteRegistrar = (router, deps) => {
   const {db, clock} = deps
   const readable = loadById(deps, controlReports, 'read')
   const editable = loadById(deps, controlReports, 'edit')
@@ -115,7 +115,7 @@ export const reportRoutes: DefinePages = (router, deps) => {
     fields: {fiscalYear: recentYear(), ...callFields},
     adapt: async (unitId) => ({
       fiscalYear: recentYear(),
-      agencies: field.custom(await agencyBoxes(db, unitId, []), requiredTickedIds()),
+      agencies: field.custom(await agencyBoxes(db, unitId, []), requiredCheckboxIdsSchema()),
     }),
     async values(unitId, ctx) {
       const year = parseQueryParams(ctx).year ?? ''
@@ -177,10 +177,10 @@ export const reportRoutes: DefinePages = (router, deps) => {
       const report = await editable(ctx)
       return {...report, ...(await act.loadAssessmentsToMerge(db, report.id))}
     },
-    fields: mergeFields,
+    fields: consolidatedReportFields,
     adapt({lines}) {
       const options = lines.map((row) => ({value: row.id, label: row.risk, help: `${row.agency} · ${row.process}`}))
-      return {rows: field.custom({kind: 'checkboxes', options}, requiredTickedIds())}
+      return {rows: field.custom({kind: 'checkboxes', options}, requiredCheckboxIdsSchema())}
     },
     values: mergeValues,
     questions: (report, {verdict}) => (verdict || parseMergedReport(report) ? [] : [{key: 'control.noVerdict'}]),
@@ -265,7 +265,7 @@ export const reportRoutes: DefinePages = (router, deps) => {
     load: withReview('sign'),
     fields: {signedOn: field.actDay({optional: true, help: 'control.help.reviewedOn'})},
     lead: ({review}, t) => ({opinion: t(review ? `control.opinion.${review.opinion}` : 'layout.none')}),
-    version: (report) => act.reportAndReviewVersion(report, report.review),
+    version: (report) => act.sumReportAndReviewVersions(report, report.review),
     run: (tx, {id}, {signedOn}, {version}) => act.signReview(tx, deps, id, version, signedOn),
   })
 }

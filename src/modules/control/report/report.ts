@@ -1,9 +1,9 @@
 // The province's report on internal control, which is collected from the agencies, merged, reviewed, signed and sent.
 
-import {type AcceptedBy, frozenJsonReader, readJson} from '#lib'
+import {type AssertSchemaAccepts, createImmutableJsonReader, readJson} from '#lib'
 import type {Day} from '#thai'
 import {field, type Input} from '#web'
-import {buildFieldError, optionalChoice, requiredTickedIds} from '#web/fields'
+import {buildFieldError, optionalChoice, requiredCheckboxIdsSchema} from '#web/fields'
 import {mapControlComponents} from '../control.ts'
 import type {ControlFormRow} from '../sheet.ts'
 import type {ReportTable, ReviewTable} from '../tables.ts'
@@ -36,10 +36,9 @@ export type MergedReport = {
   amends?: {reason: string; signedOn: Day; sentOn: Day | null; before?: BeforeAmendment}
 }
 
-export const readMergedContent = frozenJsonReader<AcceptedBy<typeof mergedContentSchema, MergedReport>>(
-  'merged content',
-  mergedContentSchema,
-)
+export const parseMergedReportJson = createImmutableJsonReader<
+  AssertSchemaAccepts<typeof mergedContentSchema, MergedReport>
+>('merged content', mergedContentSchema)
 
 /**
  * A backup taken when a signed report is reopened for amendment. `report` holds the values to restore if the amendment
@@ -53,14 +52,14 @@ const verdicts = ['adequate', 'inadequate'] as const
  * Returns management's conclusion on internal control. It is null before the first merge, because the governor
  * certifies it and it must be chosen deliberately.
  */
-export const managementVerdict = (merged: MergedReport | null) =>
+export const getManagementControlConclusion = (merged: MergedReport | null) =>
   merged && (merged.inadequate ? 'inadequate' : 'adequate')
 
 export const isDisputedByAuditors = ({inadequate}: MergedReport, review: ReviewTable | undefined): boolean =>
   !inadequate && review?.state === 'signed' && review.opinion === 'inadequate'
 
 export const parseMergedReport = ({content}: Pick<ReportTable, 'content'>): MergedReport | null =>
-  content ? readMergedContent(content) : null
+  content ? parseMergedReportJson(content) : null
 
 /** Returns the date on which the report was first sent, so that an amendment does not make a timely report late. */
 export const getReportFirstSentDate = (report: ReportTable): Day | null =>
@@ -79,11 +78,11 @@ export function listSentFormNumbers(report: ReportTable): string[] | undefined {
 
 export const maxMergedTextLength = 16_000
 
-export const mergeFields = {
+export const consolidatedReportFields = {
   addressee: field.text(240, {help: true}),
   ...mapControlComponents(() => field.textarea(maxMergedTextLength, {rows: 6})),
   verdict: field.withSchema(field.radios(verdicts, 'control.verdict', {help: true}), optionalChoice(verdicts)),
-  rows: field.custom({kind: 'checkboxes'}, requiredTickedIds()),
+  rows: field.custom({kind: 'checkboxes'}, requiredCheckboxIdsSchema()),
 }
 
 const opinions = ['adequate', 'with-observations', 'inadequate'] as const satisfies ReviewTable['opinion'][]

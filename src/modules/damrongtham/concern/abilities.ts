@@ -1,13 +1,13 @@
 // A user can be barred from a complaint, for example one that concerns them. This file turns those bars into permission
 // rules, so that every `can` and `visible` check hides the complaint.
-import {type ActorLinkName, type DefineAbilities, hasRole, type LoadActorLinks} from '#core'
+import {type ActorAccessListLoader, type ActorLinkName, type DefineAbilities, hasRole} from '#core'
 import {referralSubject} from '../link/link.ts'
 import {matterSubject} from '../matter/matter.ts'
-import {type BarListKind, listBarredRecords} from './concern.store.ts'
+import {type AccessBarListKind, listBarredRecords} from './concern.store.ts'
 import {matterReaderRoles} from './concern.ts'
 
 declare module '#core' {
-  interface ActorLinkLists {
+  interface ActorLinkedRecordIds {
     'damrongtham.barred-matters': string[]
     'damrongtham.barred-papers': string[]
     'damrongtham.barred-items': string[]
@@ -16,9 +16,9 @@ declare module '#core' {
   }
 }
 
-const barListName = (tie: BarListKind): ActorLinkName => `damrongtham.barred-${tie}`
+const barListName = (tie: AccessBarListKind): ActorLinkName => `damrongtham.barred-${tie}`
 
-export const loadBarredRecordIds: LoadActorLinks = async (db, actor, day) => {
+export const loadBarredRecordIds: ActorAccessListLoader = async (db, actor, day) => {
   if (actor.kind !== 'account') return {}
   // A user who acts for an office holder is normally also barred from the complaints from which that holder is barred.
   // This does not apply if the user's own role gives access to complaints, as for a deputy governor acting for the
@@ -31,7 +31,7 @@ export const loadBarredRecordIds: LoadActorLinks = async (db, actor, day) => {
 }
 
 export const complaintExclusionAbilities: DefineAbilities = ({allow, forbid, tied}) => {
-  const among = (tie: BarListKind) => ({$in: tied(barListName(tie))})
+  const among = (tie: AccessBarListKind) => ({$in: tied(barListName(tie))})
   // If the head of the Damrongtham complaint centre is barred from a complaint, the centre's officers may close that
   // complaint instead.
   allow('settle', matterSubject, {id: among('headless'), state: {$ne: 'handed-over'}, destroyedOn: null})

@@ -10,10 +10,16 @@ import {buildTranslatedOptions, field, type Input} from '#web'
 import {buildFieldError, optionalChoice} from '#web/fields'
 import {idCheckboxesField} from '../desk/matter-form.ts'
 import {listRecipientAgencies} from '../link/letter.ts'
-import {thai} from '../notification/notification.ts'
+import {translateToThai} from '../notification/notification.ts'
 import {listMatterRoleHolders} from './concern.store.ts'
-import {barrablePosts, barsAllCentreStaff, buildPersonBar, type MatterBar, type MatterRoleHolder} from './concern.ts'
-import {buildBarsForPosition} from './mention.ts'
+import {
+  areAllCentreStaffBarred,
+  buildPersonAccessBar,
+  type MatterAccessBar,
+  type MatterRoleHolder,
+  positionsExcludableFromMatter,
+} from './concern.ts'
+import {buildPositionHolderAccessBars} from './mention.ts'
 
 const maxNames = 30
 
@@ -30,12 +36,12 @@ const headOfField = (agencies: readonly {id: string; name: string}[]) =>
     optionalChoice(pluckIds(agencies)),
   )
 
-export const concernFields = {
-  named: field.checkboxes([...barrablePosts, 'nobody'], 'role', {
+export const peopleConcernedFields = {
+  named: field.checkboxes([...positionsExcludableFromMatter, 'nobody'], 'role', {
     label: 'concern.field.named',
     help: 'concern.help.named',
     options: (t) => [
-      ...buildTranslatedOptions(barrablePosts, 'role', t),
+      ...buildTranslatedOptions(positionsExcludableFromMatter, 'role', t),
       {value: 'nobody', label: t('concern.nobody')},
     ],
   }),
@@ -48,12 +54,12 @@ export const concernFields = {
   }),
 }
 
-export const concernCorrectionFields = {
-  ...concernFields,
+export const accessBarCorrectionFields = {
+  ...peopleConcernedFields,
   lifted: idCheckboxesField('concern.field.lifted'),
   reason: field.text(500, {optional: true}),
 }
-export type ConcernCorrection = Input<typeof concernCorrectionFields>
+export type ConcernCorrection = Input<typeof accessBarCorrectionFields>
 
 /** Loads the `headOf` field with the province's agencies as options, for a form's `adapt` hook. */
 export const loadAgencyHeadField = async ({db, clock}: Deps, provinceId: string) => ({
@@ -64,7 +70,7 @@ export const loadAgencyHeadField = async ({db, clock}: Deps, provinceId: string)
  * Prefills the form that asks whom a matter concerns with the people mentioned in the matter's text. Those people are
  * provisionally barred from the matter, and regain access only if a user deliberately removes them from the form.
  */
-export function prefillConcernForm(existingBars: readonly MatterBar[]) {
+export function prefillPeopleConcernedForm(existingBars: readonly MatterAccessBar[]) {
   const mentioned = existingBars.filter(({why}) => why === 'mentioned')
   return {
     named: mentioned.flatMap(({post}) => post ?? []),
@@ -78,15 +84,15 @@ export function prefillConcernForm(existingBars: readonly MatterBar[]) {
  */
 async function barsOnNames(where: ProvinceContext, holders: readonly MatterRoleHolder[], typed: string | null) {
   const names = [...new Set((typed ?? '').split('\n').map(cleanText))].filter(Boolean)
-  const bars: MatterBar[] = []
+  const bars: MatterAccessBar[] = []
   const problems =
     names.length > maxNames ? [buildFieldError('accused', 'intake.problem.tooMany', {most: maxNames})] : []
   for (const name of names.slice(0, maxNames)) {
     const accounts = holders.filter((holder) => isSameFullName(holder.name, name))
-    bars.push(...accounts.map((holder) => buildPersonBar(holder, 'named')))
+    bars.push(...accounts.map((holder) => buildPersonAccessBar(holder, 'named')))
     if (accounts.length > 0) continue
     const found = await resolveOfficialByName(where, name.slice(0, 240))
-    if (!('key' in found)) bars.push(buildPersonBar({...found, accountId: null}, 'named'))
+    if (!('key' in found)) bars.push(buildPersonAccessBar({...found, accountId: null}, 'named'))
     else if (found.key !== 'docket.problem.notInRegister') problems.push({field: 'accused', message: found})
     else problems.push(buildFieldError('accused', 'concern.problem.unknown', found.values))
   }
@@ -96,32 +102,32 @@ async function barsOnNames(where: ProvinceContext, holders: readonly MatterRoleH
 async function barsOnKin(
   {db, day}: ProvinceContext,
   holders: readonly MatterRoleHolder[],
-  accused: readonly MatterBar[],
-): Promise<MatterBar[]> {
+  accused: readonly MatterAccessBar[],
+): Promise<MatterAccessBar[]> {
   if (accused.length === 0) return []
   const officialIds = new Set([...holders, ...accused].flatMap(({officialId}) => officialId ?? []))
   const seats = holders.map((holder, at) => ({...holder, id: String(at)}))
   const kin = matchInterestConflicts(seats, accused, await listOfficialRelatives(db, [...officialIds], day))
   return seats
     .filter(({id}) => kin.some(({memberId, ground}) => memberId === id && ground !== 'party'))
-    .map((seat) => buildPersonBar(seat, 'kin'))
+    .map((seat) => buildPersonAccessBar(seat, 'kin'))
 }
 
 /**
  * The parsed answer on whom a matter concerns. `bars` is null if the question was not answered, and empty if the answer
  * was 'nobody'.
  */
-export type ConcernAnswer = {bars: MatterBar[] | null; problems: Problem[]}
+export type InvolvedPeopleAnswer = {bars: MatterAccessBar[] | null; problems: Problem[]}
 
 /**
  * Converts the answer on whom a matter concerns to bars, and validates it. `existingBars` remain whatever the answer
  * is.
  */
-export async function parseConcernAnswer(
+export async function parsePeopleConcernedForm(
   where: ProvinceContext,
-  {named = [], headOf, accused = null}: Partial<Input<typeof concernFields>>,
-  existingBars: readonly MatterBar[] = [],
-): Promise<ConcernAnswer> {
+  {named = [], headOf, accused = null}: Partial<Input<typeof peopleConcernedFields>>,
+  existingBars: readonly MatterAccessBar[] = [],
+): Promise<InvolvedPeopleAnswer> {
   const problems: Problem[] = []
   if (named.length === 0 && !headOf && !accused) return {bars: null, problems}
 
@@ -129,21 +135,23 @@ export async function parseConcernAnswer(
   const holders = await listMatterRoleHolders(where.db, where.day)
   const byName = await barsOnNames(where, holders, accused)
   const bars = [
-    ...barrablePosts.flatMap((post) => (named.includes(post) ? buildBarsForPosition(holders, post, 'named') : [])),
+    ...positionsExcludableFromMatter.flatMap((post) =>
+      named.includes(post) ? buildPositionHolderAccessBars(holders, post, 'named') : [],
+    ),
     ...byName.bars,
   ]
   const agency = agencies.find(({id}) => id === headOf)
   if (agency) {
     const inAgency = holders.filter(({scopeId}) => scopeId === agency.id)
-    const head = thai('concern.headOf', {agency: agency.name}).slice(0, 240).trim()
-    for (const bar of buildBarsForPosition(inAgency, 'unit-head', 'named'))
+    const head = translateToThai('concern.headOf', {agency: agency.name}).slice(0, 240).trim()
+    for (const bar of buildPositionHolderAccessBars(inAgency, 'unit-head', 'named'))
       bars.push({...bar, agencyId: agency.id, name: bar.accountId ? bar.name : head})
   }
   bars.push(...(await barsOnKin(where, holders, bars)))
   const all = [...existingBars, ...bars]
   if (named.includes('nobody') && (all.length > 0 || accused))
     problems.push(buildFieldError('named', `concern.problem.${existingBars.length > 0 ? 'stillBarred' : 'both'}`))
-  else if (bars.length > 0 && barsAllCentreStaff(holders, all))
+  else if (bars.length > 0 && areAllCentreStaffBarred(holders, all))
     problems.push(buildFieldError('named', 'concern.problem.nobodyLeft'))
   return {bars, problems: [...problems, ...byName.problems]}
 }

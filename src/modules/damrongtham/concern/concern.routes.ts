@@ -4,32 +4,35 @@ import {hasUnparsedField, matterForms, prefixIntroWithMatterTitle} from '../desk
 import {matters} from '../matter/matter.store.ts'
 import {isMatterOpen, matterPath, mattersPath} from '../matter/matter.ts'
 import type {MatterSection} from '../matter/section.ts'
-import {correctMatterBars, isConfirmedBar, parseConcernCorrection} from './concern.actions.ts'
-import {concernCorrectionFields, loadAgencyHeadField, prefillConcernForm} from './concern.form.ts'
-import {listMatterBars} from './concern.store.ts'
-import {type BarTable, concernPath, isSameBar} from './concern.ts'
+import {correctPeopleBarredFromMatter, isConfirmedAccessExclusion, parseConcernCorrection} from './concern.actions.ts'
+import {accessBarCorrectionFields, loadAgencyHeadField, prefillPeopleConcernedForm} from './concern.form.ts'
+import {listMatterAccessExclusions} from './concern.store.ts'
+import {isSameAccessBar, type MatterAccessBarTable, matterAccessBarsPath} from './concern.ts'
 
-export function concernRoutes(router: Routes, deps: Deps): void {
+export function matterAccessBarRoutes(router: Routes, deps: Deps): void {
   const form = matterForms(router, deps, 'concern')
   form('concern', {
-    path: concernPath(':id'),
-    fields: concernCorrectionFields,
+    path: matterAccessBarsPath(':id'),
+    fields: accessBarCorrectionFields,
     adapt: ({unitId}) => loadAgencyHeadField(deps, unitId),
     async widgets({id}, t) {
-      const items = buildAccessBarListItems((await listMatterBars(deps.db, id)).filter(isConfirmedBar), t)
+      const items = buildAccessBarListItems(
+        (await listMatterAccessExclusions(deps.db, id)).filter(isConfirmedAccessExclusion),
+        t,
+      )
       const options = items.map(({id, label}) => ({value: id, label}))
       return options.length > 0
         ? {named: {optional: true}, lifted: {help: true, options}}
         : {lifted: null, reason: null}
     },
-    values: async ({id}) => prefillConcernForm(await listMatterBars(deps.db, id)),
+    values: async ({id}) => prefillPeopleConcernedForm(await listMatterAccessExclusions(deps.db, id)),
     version: ({version}) => version,
     page: prefixIntroWithMatterTitle('concern'),
     check: async (input, matter) =>
       hasUnparsedField(input)
         ? (await parseConcernCorrection(deps.db, deps.clock.today(), matter, input)).problems
         : [],
-    run: (tx, {id}, input, {version}) => correctMatterBars(tx, id, input, version),
+    run: (tx, {id}, input, {version}) => correctPeopleBarredFromMatter(tx, id, input, version),
     respond: (_, {id}, ctx) => redirectUnlessBarred(ctx, deps, matterPath(id), 'concern.said'),
   })
 }
@@ -44,17 +47,17 @@ export async function redirectUnlessBarred(ctx: Ctx, deps: Deps, location: strin
 }
 
 /** Builds the display list of bars without duplicates, because merged matters may each bar the same person. */
-export const buildAccessBarListItems = (bars: readonly BarTable[], t: Translate) =>
+export const buildAccessBarListItems = (bars: readonly MatterAccessBarTable[], t: Translate) =>
   bars
-    .filter((bar) => bars.find((other) => isSameBar(other, bar)) === bar)
+    .filter((bar) => bars.find((other) => isSameAccessBar(other, bar)) === bar)
     .map(({id, post, accountId, name, why}) => ({
       id,
       label: post && accountId ? `${name} (${t(`role.${post}`)})` : name,
       note: t(`concern.why.${why}`),
     }))
 
-export const concernSection: MatterSection = async ({deps, matter, may, t}) => {
-  const bars = await listMatterBars(deps.db, matter.id)
+export const matterAccessBarsSection: MatterSection = async ({deps, matter, may, t}) => {
+  const bars = await listMatterAccessExclusions(deps.db, matter.id)
   const isUnasked = matter.concernAskedOn === null && !bars.some(({why}) => why === 'named')
   const notes = [
     ...(isUnasked ? ['unasked'] : bars.length === 0 ? ['none'] : []),
@@ -65,6 +68,6 @@ export const concernSection: MatterSection = async ({deps, matter, may, t}) => {
   const next = isMatterOpen(matter) && matter.state !== 'new' && bars.some(({why}) => why === 'mentioned')
   return {
     aside: {view: 'damrongtham/concern/_panel', model},
-    ways: may.keep ? [{name: 'concern', label: t('concern.title'), href: concernPath(matter.id), next}] : [],
+    ways: may.keep ? [{name: 'concern', label: t('concern.title'), href: matterAccessBarsPath(matter.id), next}] : [],
   }
 }

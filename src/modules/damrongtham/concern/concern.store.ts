@@ -5,9 +5,14 @@ import type {Day} from '#thai'
 import {matterOfferSubjects} from '../field/committee-withdrawal.ts'
 import {referralSubject} from '../link/link.ts'
 import {matterSubject} from '../matter/matter.ts'
-import {type BarTable, barrablePosts, centreRoles, type MatterRoleHolder} from './concern.ts'
+import {
+  centreRoles,
+  type MatterAccessBarTable,
+  type MatterRoleHolder,
+  positionsExcludableFromMatter,
+} from './concern.ts'
 
-export const matterBars = withEvents('matterBar', {
+export const matterBarredPeople = withEvents('matterBar', {
   subject: matterSubject,
   event: 'damrongtham.matter',
   of: 'matterId',
@@ -27,7 +32,7 @@ const selectBarsWithMatters = (db: Reader) =>
     })
 
 /** Lists the bars that apply to a matter, including those of the matters merged with it. */
-export function listMatterBars(db: Reader, matterId: string): Promise<BarTable[]> {
+export function listMatterAccessExclusions(db: Reader, matterId: string): Promise<MatterAccessBarTable[]> {
   const lead = db
     .selectFrom('matter')
     .select(sql<string>`coalesce(joined_to_id, id)`.as('id'))
@@ -56,12 +61,12 @@ export const findAnyOpenMatter = (db: Reader) =>
  * disciplinary case are not disclosed.
  */
 export const listMatterParties = async (db: Reader, matterId: string) =>
-  (await listMatterBars(db, matterId))
+  (await listMatterAccessExclusions(db, matterId))
     .filter(({why, accountId, officialId}) => why === 'named' && (accountId ?? officialId) !== null)
     .map(({officialId, name}) => ({officialId, name}))
 
 /** Lists the matters that have a bar, among the given matters and the source matters of the given agenda items. */
-export function findMattersWithBars(db: Reader, ids: string[], itemIds: string[]) {
+export function listMattersWithAccessBars(db: Reader, ids: string[], itemIds: string[]) {
   const sources = db
     .selectFrom('agendaItem')
     .select('sourceId')
@@ -76,7 +81,7 @@ export function findMattersWithBars(db: Reader, ids: string[], itemIds: string[]
 export const listMatterRoleHolders = (db: Reader, day: Day): Promise<MatterRoleHolder[]> =>
   db
     .selectFrom(
-      selectRoleHolders(db, [...barrablePosts, ...centreRoles, 'unit-head'], day)
+      selectRoleHolders(db, [...positionsExcludableFromMatter, ...centreRoles, 'unit-head'], day)
         .select(['roleGrant.role', 'roleGrant.scopeId'])
         .as('holder'),
     )
@@ -95,7 +100,7 @@ type BarLookup = {
   accountId: string | null
   officialId: string
   headed: string[]
-  ownPosts: (typeof barrablePosts)[number][]
+  ownPosts: (typeof positionsExcludableFromMatter)[number][]
   offices: Role[]
   day: Day
 }
@@ -132,9 +137,9 @@ function selectMattersBarredToHead(db: Reader, day: Day) {
     )
 }
 
-export type BarListKind = 'matters' | 'papers' | 'items' | 'offers' | 'headless'
+export type AccessBarListKind = 'matters' | 'papers' | 'items' | 'offers' | 'headless'
 
-const listKindColumn = (name: BarListKind) => sql.lit(name).as('tie')
+const listKindColumn = (name: AccessBarListKind) => sql.lit(name).as('tie')
 
 function selectBarredRecords(db: Reader, lookup: BarLookup) {
   const letters = db
@@ -172,14 +177,14 @@ export async function listBarredRecords(
   const offices = standsInFor.map(({office}) => office)
   const roles = [...grants.map(({role}) => role), ...offices]
   const headed = grants.flatMap(({role, scopeId}) => (role === 'unit-head' && scopeId) || [])
-  const ownPosts = barrablePosts.filter((post) => roles.includes(post))
+  const ownPosts = positionsExcludableFromMatter.filter((post) => roles.includes(post))
   const lookup = {accountId, officialId: officialId ?? '', headed, ownPosts, offices, day}
   if (grants.some(({role}) => role === 'centre-officer')) return officerBarredRecordsQuery(db, lookup)
   return (await anyBarredMatterQuery(db, lookup)).length > 0 ? barredRecordsQuery(db, lookup) : []
 }
 
 /** Lists the next batch of matters, in ID order, for which no one has stated whom they concern. */
-export const listMattersLackingConcern = (db: Reader, after: string) =>
+export const listMattersAwaitingInvolvementCheck = (db: Reader, after: string) =>
   db
     .selectFrom('matter')
     .select(['id', 'title', 'what'])
@@ -191,7 +196,7 @@ export const listMattersLackingConcern = (db: Reader, after: string) =>
     .limit(250)
     .execute()
 
-export const listMatterAdditions = (db: Reader, matterIds: string[]) =>
+export const listAddedMatterNotes = (db: Reader, matterIds: string[]) =>
   db
     .selectFrom('matterNote')
     .select(['matterId', 'words'])

@@ -5,13 +5,13 @@ import {matterPath} from '../matter/matter.ts'
 
 declare module '#core' {
   interface Database {
-    matterBar: BarTable
+    matterBar: MatterAccessBarTable
   }
 }
 
 /** The positions that the forms offer for barring, highest first. */
-export const barrablePosts = [...lineOfCommand.toReversed(), 'centre-head'] as const
-type Post = (typeof barrablePosts)[number]
+export const positionsExcludableFromMatter = [...lineOfCommand.toReversed(), 'centre-head'] as const
+type Post = (typeof positionsExcludableFromMatter)[number]
 
 export const centreRoles = ['centre-head', 'centre-officer'] as const
 export const matterReaderRoles = [...centreRoles, 'governor', 'deputy-governor', 'head-of-office'] as const
@@ -20,7 +20,7 @@ export const matterReaderRoles = [...centreRoles, 'governor', 'deputy-governor',
  * The exclusion of a person or position from a matter. A bar on a position applies to anyone who holds it or acts in
  * it. It also names the current holder, who stays barred after moving to another position.
  */
-export type BarTable = {
+export type MatterAccessBarTable = {
   id: string
   matterId: string
   post: Post | 'unit-head' | null
@@ -38,12 +38,18 @@ export type BarTable = {
   recordedByName: string
 }
 
-export type MatterBar = Pick<BarTable, 'post' | 'agencyId' | 'accountId' | 'officialId' | 'name' | 'why'>
-export type BarredPerson = Pick<MatterBar, 'accountId' | 'officialId' | 'name'>
+export type MatterAccessBar = Pick<
+  MatterAccessBarTable,
+  'post' | 'agencyId' | 'accountId' | 'officialId' | 'name' | 'why'
+>
+export type BarredPerson = Pick<MatterAccessBar, 'accountId' | 'officialId' | 'name'>
 
-export const concernPath = (matterId: string): string => `${matterPath(matterId)}/concern`
+export const matterAccessBarsPath = (matterId: string): string => `${matterPath(matterId)}/concern`
 
-export const buildPersonBar = ({accountId, officialId, name}: BarredPerson, why: MatterBar['why']): MatterBar => ({
+export const buildPersonAccessBar = (
+  {accountId, officialId, name}: BarredPerson,
+  why: MatterAccessBar['why'],
+): MatterAccessBar => ({
   post: null,
   agencyId: null,
   accountId,
@@ -52,13 +58,13 @@ export const buildPersonBar = ({accountId, officialId, name}: BarredPerson, why:
   why,
 })
 
-export const isSameBar = (one: MatterBar, other: MatterBar): boolean =>
+export const isSameAccessBar = (one: MatterAccessBar, other: MatterAccessBar): boolean =>
   (['post', 'agencyId', 'accountId', 'officialId'] as const).every((column) => one[column] === other[column])
 
 /** A user account with one of its roles. `scopeId` is the organisational unit for which the role was granted. */
 export type MatterRoleHolder = BarredPerson & {role: string; scopeId: string | null; lastSignInAt: string | null}
 
-export const barAppliesTo = (bar: MatterBar, holder: MatterRoleHolder): boolean =>
+export const isRoleHolderBarredBy = (bar: MatterAccessBar, holder: MatterRoleHolder): boolean =>
   bar.accountId === holder.accountId ||
   (bar.officialId !== null && bar.officialId === holder.officialId) ||
   (bar.post === holder.role && (bar.agencyId === null || bar.agencyId === holder.scopeId))
@@ -69,14 +75,18 @@ export const barAppliesTo = (bar: MatterBar, holder: MatterRoleHolder): boolean 
  */
 export function filterUnbarredHolders(
   holders: readonly MatterRoleHolder[],
-  bars: readonly MatterBar[],
+  bars: readonly MatterAccessBar[],
 ): MatterRoleHolder[] {
-  const out = holders.filter((holder) => bars.some((bar) => barAppliesTo(bar, holder))).map(({accountId}) => accountId)
+  const out = holders
+    .filter((holder) => bars.some((bar) => isRoleHolderBarredBy(bar, holder)))
+    .map(({accountId}) => accountId)
   return holders.filter(({accountId}) => !out.includes(accountId))
 }
 
 export const isCentreStaff = ({role}: MatterRoleHolder): boolean => centreRoles.some((each) => each === role)
 
 /** Whether these bars leave nobody of the centre who could work on the matter. */
-export const barsAllCentreStaff = (holders: readonly MatterRoleHolder[], bars: readonly MatterBar[]): boolean =>
-  holders.some(isCentreStaff) && !filterUnbarredHolders(holders, bars).some(isCentreStaff)
+export const areAllCentreStaffBarred = (
+  holders: readonly MatterRoleHolder[],
+  bars: readonly MatterAccessBar[],
+): boolean => holders.some(isCentreStaff) && !filterUnbarredHolders(holders, bars).some(isCentreStaff)

@@ -2,8 +2,8 @@
 // disciplinary cases. The centre's superiors, such as the governor, are also matched by job title.
 import {mentionsFullName, mentionsPosition} from '#modules/integrity'
 import {buildNormalisedSearchText} from '#thai'
-import {thai} from '../notification/notification.ts'
-import {buildPersonBar, type MatterBar, type MatterRoleHolder, matterReaderRoles} from './concern.ts'
+import {translateToThai} from '../notification/notification.ts'
+import {buildPersonAccessBar, type MatterAccessBar, type MatterRoleHolder, matterReaderRoles} from './concern.ts'
 
 const postsAboveCentre = ['governor', 'deputy-governor', 'head-of-office'] as const
 
@@ -14,25 +14,25 @@ const postsAboveCentre = ['governor', 'deputy-governor', 'head-of-office'] as co
 const falseGovernorMentions = /(?<!ร้อง)เรียน(ท่าน)?(รอง)?ผู้ว่า|ผู้ว่า(จ้าง|งงาน|คดี)/g
 
 /** Builds a bar for each holder of a position, or one bar without a person if the position is vacant. */
-export function buildBarsForPosition(
+export function buildPositionHolderAccessBars(
   holders: readonly MatterRoleHolder[],
-  post: NonNullable<MatterBar['post']>,
-  why: MatterBar['why'],
-): MatterBar[] {
+  post: NonNullable<MatterAccessBar['post']>,
+  why: MatterAccessBar['why'],
+): MatterAccessBar[] {
   const people = holders.filter(({role}) => role === post)
-  const vacancy = {accountId: null, officialId: null, name: thai(`role.${post}`)}
-  return (people.length > 0 ? people : [vacancy]).map((person) => ({...buildPersonBar(person, why), post}))
+  const vacancy = {accountId: null, officialId: null, name: translateToThai(`role.${post}`)}
+  return (people.length > 0 ? people : [vacancy]).map((person) => ({...buildPersonAccessBar(person, why), post}))
 }
 
-export function detectMentionBars(text: string, holders: readonly MatterRoleHolder[]): MatterBar[] {
+export function buildAccessBarsFromMentions(text: string, holders: readonly MatterRoleHolder[]): MatterAccessBar[] {
   const written = buildNormalisedSearchText(text).replace(falseGovernorMentions, '-')
   const readers = holders.filter(({role}) => matterReaderRoles.some((each) => each === role))
   return [
     ...postsAboveCentre
       .filter((post) => mentionsPosition(written, post))
-      .flatMap((post) => buildBarsForPosition(holders, post, 'mentioned')),
+      .flatMap((post) => buildPositionHolderAccessBars(holders, post, 'mentioned')),
     ...readers
       .filter((reader) => mentionsFullName(written, reader))
-      .map((reader) => buildPersonBar(reader, 'mentioned')),
+      .map((reader) => buildPersonAccessBar(reader, 'mentioned')),
   ]
 }

@@ -4,38 +4,42 @@ import {type RecordedEvent, type Tx, transact, yieldToEventLoop} from '#core'
 import {invalidateAllAbilities} from '#services/accounts'
 import {buildApprovalRequest, hashRequestContent, parseNamesAtSubmission, withdrawRequest} from '#services/approvals'
 import type {JobRunner} from '#services/jobs'
-import {restrictMatterAtCommittees} from '../field/committee-withdrawal.ts'
+import {makeMatterAgendaItemsConfidential} from '../field/committee-withdrawal.ts'
 import {referralApprovalKind} from '../link/letter.paper.ts'
 import {listMatterReferrals, serviceLinks} from '../link/link.store.ts'
 import {referralSubject} from '../link/link.ts'
 import {findPendingReferralApproval, resolveMatterSigner} from '../link/signer.ts'
 import {matters} from '../matter/matter.store.ts'
 import {matterSubject} from '../matter/matter.ts'
-import {addMatterBars, barMentionedPeople} from './concern.actions.ts'
+import {barMentionedPeople, barPeopleFromMatter} from './concern.actions.ts'
 import {
-  findMattersWithBars,
-  listMatterAdditions,
-  listMatterBars,
+  listAddedMatterNotes,
+  listMatterAccessExclusions,
   listMatterParties,
   listMatterRoleHolders,
-  listMattersLackingConcern,
+  listMattersAwaitingInvolvementCheck,
+  listMattersWithAccessBars,
 } from './concern.store.ts'
-import {detectMentionBars} from './mention.ts'
+import {buildAccessBarsFromMentions} from './mention.ts'
 
 const batchSize = 500
 
-export async function propagateMatterBars(tx: Tx, events: readonly RecordedEvent[]): Promise<void> {
+export async function propagateMatterAccessBars(tx: Tx, events: readonly RecordedEvent[]): Promise<void> {
   let isRenewed = events.some(({type}) => type === 'damrongtham.matter.parted')
   for (let from = 0; from < events.length; from += batchSize) {
     const some = events.slice(from, from + batchSize)
     const idsOf = (wanted: string) => some.flatMap(({subject, subjectId}) => (subject === wanted ? subjectId : []))
-    const found = await findMattersWithBars(tx.db, idsOf(matterSubject), idsOf('AgendaItem'))
+    const found = await listMattersWithAccessBars(tx.db, idsOf(matterSubject), idsOf('AgendaItem'))
     for (const leadId of new Set(found.map(({id, joinedToId}) => joinedToId ?? id))) {
       // Copy the access bars to the main matter, into which the others were merged. Text written on the main matter
       // stays there if the matters are separated again, so the barred people must stay excluded from it.
-      await addMatterBars(tx, await matters.locked(tx, leadId, null), await listMatterBars(tx.db, leadId))
+      await barPeopleFromMatter(
+        tx,
+        await matters.locked(tx, leadId, null),
+        await listMatterAccessExclusions(tx.db, leadId),
+      )
       await returnOutdatedLetters(tx, leadId)
-      await restrictMatterAtCommittees(tx, leadId, await listMatterParties(tx.db, leadId))
+      await makeMatterAgendaItemsConfidential(tx, leadId, await listMatterParties(tx.db, leadId))
       isRenewed = true
     }
   }
@@ -74,17 +78,17 @@ async function returnOutdatedLetters(tx: Tx, matterId: string): Promise<void> {
  */
 export const backfillMatterBars: JobRunner = async (deps, {caller, signal}) => {
   const holders = await listMatterRoleHolders(deps.db, deps.clock.today())
-  for (let rows = await listMattersLackingConcern(deps.db, ''); rows.length > 0; ) {
+  for (let rows = await listMattersAwaitingInvolvementCheck(deps.db, ''); rows.length > 0; ) {
     const ids = rows.map(({id}) => id)
-    const added = Map.groupBy(await listMatterAdditions(deps.db, ids), ({matterId}) => matterId)
+    const added = Map.groupBy(await listAddedMatterNotes(deps.db, ids), ({matterId}) => matterId)
     for (const {id, title, what} of rows) {
       if (signal.aborted) return null
       const text = [title, what, ...(added.get(id) ?? []).map(({words: text}) => text)].join('\n')
-      if (detectMentionBars(text, holders).length > 0)
+      if (buildAccessBarsFromMentions(text, holders).length > 0)
         await transact(deps, caller, async (tx) => barMentionedPeople(tx, await matters.locked(tx, id, null), text))
     }
     await yieldToEventLoop()
-    rows = await listMattersLackingConcern(deps.db, ids.at(-1) ?? '')
+    rows = await listMattersAwaitingInvolvementCheck(deps.db, ids.at(-1) ?? '')
   }
   return {}
 }

@@ -2,16 +2,16 @@ import {type Deps, hasChangedFields, type Reader, type Tx} from '#core'
 import {conflict, notFound} from '#lib'
 import {archiveIssuedDocument} from '#services/documents'
 import {correctionReason, field, type Input, type RequestState} from '#web'
-import {loadCounterDeadlines} from '../counter/law.ts'
+import {loadServiceCounterDeadlines} from '../counter/law.ts'
 import {
   type CaseSteps,
+  type CaseStepWithdrawalInput,
+  type CompletedCaseStep,
   counterLetterNumberField,
+  listChosenAndLaterSteps,
   longTextField,
-  requireNamedEntry,
-  type StepWithdrawal,
-  stepAndLaterSteps,
-  type TakenStep,
-  takeStep,
+  requireOwnProperty,
+  runCaseStep,
 } from '../counter/step.ts'
 import {withdrawMatterFromCommittees} from '../field/committee-withdrawal.ts'
 import {refreshMatterState} from '../link/lock.ts'
@@ -44,7 +44,7 @@ export async function loadDisputeCase(deps: Deps, db: Reader, matter: MatterTabl
   const [dispute, meetings, law] = await Promise.all([
     findDispute(db, matter.id),
     listMediations(db, [matter.id]),
-    loadCounterDeadlines(deps, db),
+    loadServiceCounterDeadlines(deps, db),
   ])
   return {matter, dispute, meetings, law, today: deps.clock.today()}
 }
@@ -55,10 +55,10 @@ export async function loadDisputeCase(deps: Deps, db: Reader, matter: MatterTabl
  */
 export async function takeDisputeStep(tx: Tx, deps: Deps, matterId: string, name: string, body: RequestState['body']) {
   const it = await loadDisputeCase(deps, tx.db, await matters.lockForUpdate(tx, matterId, 'edit', null))
-  await takeStep(
+  await runCaseStep(
     tx,
     deps,
-    requireNamedEntry(disputeSteps, name),
+    requireOwnProperty(disputeSteps, name),
     {...it, today: tx.today},
     it.dispute?.version ?? 0,
     body,
@@ -111,7 +111,7 @@ export const disputeStepColumns = {
 
 export const toNullColumns = (columns: readonly string[]) => Object.fromEntries(columns.map((name) => [name, null]))
 
-type DisputeStep = TakenStep & {changes?: Partial<DisputeTable>; meeting?: MediationTable}
+type DisputeStep = CompletedCaseStep & {changes?: Partial<DisputeTable>; meeting?: MediationTable}
 
 /** Lists the steps taken in a dispute, in order, each with the data needed to undo it. */
 export function listTakenDisputeSteps({dispute, meetings}: DisputeCase): DisputeStep[] {
@@ -175,10 +175,10 @@ async function withdrawSteps(
  */
 export const disputeStepWithdrawal = disputes.withdrawal({
   parent: lockEditableMatter,
-  async apply(tx, dispute, {step, reason}: StepWithdrawal, {deps, parent: matter}) {
+  async apply(tx, dispute, {step, reason}: CaseStepWithdrawalInput, {deps, parent: matter}) {
     const it = await loadDisputeCase(deps, tx.db, matter)
     // Withdrawing an evidence step leaves the mediation intact, because mediation does not depend on the evidence.
-    const steps = stepAndLaterSteps(listTakenDisputeSteps(it), step).filter(
+    const steps = listChosenAndLaterSteps(listTakenDisputeSteps(it), step).filter(
       ({name}) => !step.startsWith('evidence') || name.startsWith('evidence'),
     )
     if (step === 'unsettled' && it.meetings.at(-1)?.result === 'failed')
@@ -236,7 +236,7 @@ export const mediationCorrection = mediations.correction({
         tx,
         deps,
         it,
-        stepAndLaterSteps(listTakenDisputeSteps(it), `record-${meeting.round}`).slice(1),
+        listChosenAndLaterSteps(listTakenDisputeSteps(it), `record-${meeting.round}`).slice(1),
         reason,
       )
     const isSameDay = meeting.invitedOn === meeting.plannedOn || invitation.plannedOn < meeting.invitedOn

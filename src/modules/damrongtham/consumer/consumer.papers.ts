@@ -6,13 +6,13 @@ import {headingBlock, linesToBlocks, textBlock} from '#services/approvals'
 import {archiveIssuedDocument, type DocumentTemplate, unarchivedDocumentsQuery} from '#services/documents'
 import type {Day} from '#thai'
 import {
-  buildCounterDocument,
   buildCounterLetters,
-  type CounterDocumentPart,
+  buildServiceCounterDocument,
   type CounterLetters,
   counterDocumentView,
   labelledValuesBlock,
   numberedParagraphs,
+  type ServiceCounterDocumentPart,
 } from '../counter/paper.ts'
 import {requireMatterLetterEditor} from '../letters/authorship.ts'
 import {assertSignedBetween, letterNumberingReason} from '../letters/numbering.ts'
@@ -29,10 +29,10 @@ import {
 import {consumerNotices, disputeDocumentPath} from './consumer.ts'
 import {
   buildDisputePartyDetails,
+  buildEvidenceRequestLetter,
+  buildMediationInvitationLetters,
   buyerNamePlaceholder,
   complaintDetailsBlock,
-  evidenceLetter,
-  invitationLetters,
   referralLetters,
 } from './consumer.wording.ts'
 import type {MediationTable} from './tables.ts'
@@ -40,7 +40,7 @@ import type {MediationTable} from './tables.ts'
 const thai = translator('th')
 
 /** The content of a document: a record that the parties sign, or letters whose wording the centre can edit. */
-type Content = [CounterDocumentPart] | CounterLetters
+type Content = [ServiceCounterDocumentPart] | CounterLetters
 
 const documentContext = (row: NumberedDispute) => ({
   unitId: row.unitId,
@@ -49,7 +49,7 @@ const documentContext = (row: NumberedDispute) => ({
   back: matterPath(row.id),
 })
 
-const bothSides: NonNullable<CounterDocumentPart['signers']> = [
+const bothSides: NonNullable<ServiceCounterDocumentPart['signers']> = [
   ['ผู้บริโภค', buyerNamePlaceholder],
   ['ผู้ประกอบธุรกิจหรือผู้รับมอบอำนาจ'],
   ['ผู้ไกล่เกลี่ย'],
@@ -60,7 +60,7 @@ const bothSides: NonNullable<CounterDocumentPart['signers']> = [
  * the current data, and is not archived.
  */
 export const buildConsumerReceipt = (deps: Deps, row: NumberedDispute) =>
-  buildCounterDocument(deps, deps.db, documentContext(row), [
+  buildServiceCounterDocument(deps, deps.db, documentContext(row), [
     {
       title: 'ใบรับเรื่องร้องทุกข์และแจ้งสิทธิของผู้บริโภค',
       on: row.receivedOn,
@@ -88,7 +88,7 @@ function disputeTemplate(
       const date = row?.[day]
       if (!row || !date) return null
       const content = contentOf(row, date, await listMediations(db, [id]))
-      if (Array.isArray(content)) return buildCounterDocument(deps, db, documentContext(row), content)
+      if (Array.isArray(content)) return buildServiceCounterDocument(deps, db, documentContext(row), content)
       return buildCounterLetters(deps, db, {...documentContext(row), name, subjectId: id, on}, content)
     },
     async requireAuthor(deps, db, caller, id) {
@@ -121,7 +121,7 @@ function mediationTemplate(
       if (!meeting || !row || !date) return null
       const content = contentOf(row, date, meeting)
       if (Array.isArray(content))
-        return buildCounterDocument(deps, db, {...documentContext(row), secret: true}, content)
+        return buildServiceCounterDocument(deps, db, {...documentContext(row), secret: true}, content)
       return buildCounterLetters(deps, db, {...documentContext(row), name, subjectId: id, on}, content)
     },
     async requireAuthor(deps, db, caller, id) {
@@ -139,7 +139,7 @@ function mediationTemplate(
 const reason = letterNumberingReason
 
 const evidence: DocumentTemplate = {
-  ...disputeTemplate('consumer-evidence', 'evidenceAskedOn', evidenceLetter),
+  ...disputeTemplate('consumer-evidence', 'evidenceAskedOn', buildEvidenceRequestLetter),
   async recordNumber(tx, deps, id, {letter, signedOn}) {
     assertSignedBetween((await matters.lockForUpdate(tx, id, 'edit', null)).receivedOn, signedOn)
     const dispute = await disputes.locked(tx, id, null)
@@ -149,7 +149,7 @@ const evidence: DocumentTemplate = {
 }
 
 const invitation: DocumentTemplate = {
-  ...mediationTemplate('mediation-invitation', 'invitedOn', invitationLetters),
+  ...mediationTemplate('mediation-invitation', 'invitedOn', buildMediationInvitationLetters),
   async recordNumber(tx, deps, id, {letter, signedOn}) {
     const {disputeId} = orNotFound(await mediationById(tx.db, id))
     const {receivedOn, unitId} = await matters.lockForUpdate(tx, disputeId, 'edit', null)

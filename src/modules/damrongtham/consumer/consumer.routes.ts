@@ -5,15 +5,15 @@ import {type Ctx, correctionForm, parseQueryParams, type Routes, withdrawalForm}
 import {buildFieldError} from '#web/fields'
 import {counterDocumentView, handwritingBlank} from '../counter/paper.ts'
 import {
+  buildCaseStepFormOptions,
   buildCompletedStepOptions,
   correctionPaths,
   describeStepWithdrawalEffects,
-  requireNamedEntry,
-  stepForm,
+  requireOwnProperty,
   stepWithdrawalFields,
   validateDateOrder,
 } from '../counter/step.ts'
-import {correctionPage, matterForms} from '../desk/matter-form.ts'
+import {buildCorrectionFormLabels, matterForms} from '../desk/matter-form.ts'
 import {describeMatterCorrectionEffects} from '../matter/consequences.ts'
 import {requireMatter} from '../matter/load.ts'
 import {loadPetitioner} from '../matter/matter.store.ts'
@@ -69,7 +69,7 @@ export function consumerRoutes(router: Routes, deps: Deps): void {
     ...withdrawalForm(deps, disputeStepWithdrawal),
     fields: stepWithdrawalFields,
     widgets: ({it}, t) => buildCompletedStepOptions(listTakenDisputeSteps(it), t),
-    page: ({title}, t) => correctionPage('withdraw', 'steps', title, t),
+    page: ({title}, t) => buildCorrectionFormLabels('withdraw', 'steps', title, t),
   })
   form('centreCorrection', {
     path: paths.correct,
@@ -79,7 +79,7 @@ export function consumerRoutes(router: Routes, deps: Deps): void {
     fields: disputeCorrectionFields,
     adapt: ({entry: dispute}) =>
       toNullColumns(Object.values(disputeStepColumns).flatMap((columns) => (dispute[columns[0]] ? [] : columns))),
-    page: ({title}, t) => correctionPage('correct', 'papers', title, t),
+    page: ({title}, t) => buildCorrectionFormLabels('correct', 'papers', title, t),
     check: (input, {it, receivedOn}) => [
       ...validateDateOrder([receivedOn, ['noticesToldOn', input.noticesToldOn], it.today]),
       ...validateDateOrder([receivedOn, ['evidenceAskedOn', input.evidenceAskedOn], it.today]),
@@ -106,7 +106,7 @@ export function consumerRoutes(router: Routes, deps: Deps): void {
     fields: mediationCorrectionFields,
     version: ({dispute}) => dispute.version,
     values: ({entry: meeting}) => ({...meeting, mayRecord: meeting.offer !== null}),
-    page: ({entry: {round}}, t) => correctionPage('correct', 'meeting', t('consumer.round', {round}), t),
+    page: ({entry: {round}}, t) => buildCorrectionFormLabels('correct', 'meeting', t('consumer.round', {round}), t),
     check({plannedOn, heldOn, offer, mayRecord, result}, {it, dispute, entry: meeting, receivedOn}) {
       const {round} = meeting
       const earliest = it.meetings[round - 2]?.heldOn ?? receivedOn
@@ -131,11 +131,11 @@ export function consumerRoutes(router: Routes, deps: Deps): void {
       return {
         ...matter,
         name,
-        step: requireNamedEntry(disputeSteps, name),
+        step: requireOwnProperty(disputeSteps, name),
         it: await loadDisputeCase(deps, deps.db, matter),
       }
     },
-    ...stepForm<DisputeCase>(deps, 'consumer', takeDisputeStep),
+    ...buildCaseStepFormOptions<DisputeCase>(deps, 'consumer', takeDisputeStep),
     version: ({it}) => it.dispute?.version ?? 0,
   })
 }
@@ -149,7 +149,7 @@ async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
   const {db, keys} = deps
   const documentName = String(ctx.params.paper)
   const dispute = orNotFound(await findDisputeWithNumber(db, id))
-  const form = documentName === 'notices' ? null : requireNamedEntry(disputeTemplates, documentName)
+  const form = documentName === 'notices' ? null : requireOwnProperty(disputeTemplates, documentName)
   const ofMeeting = documentName === 'invitation' || documentName === 'record'
   const meetings = ofMeeting ? await listMediations(db, [id]) : []
   const subjectId = ofMeeting ? meetings.find(({round}) => String(round) === parseQueryParams(ctx).round)?.id : id

@@ -2,14 +2,14 @@ import {can} from '#core'
 import {type RuleSubject, readFilteredBatch, type Subject} from '#core/rules'
 import {pluckIds} from '#lib'
 import {bangkokDay} from '#thai'
-import {counterRules, loadCounterDeadlines} from '../counter/law.ts'
+import {loadServiceCounterDeadlines, serviceCounterRuleIds} from '../counter/law.ts'
 import {matterNumber, matterSubject} from '../matter/matter.ts'
 import {
-  disputeIds,
-  disputesToEvaluate,
   listMediations,
   loadComplaintSheetEditTimes,
+  loadDisputesForRuleCheck,
   type NumberedDispute,
+  selectExistingDisputeIds,
 } from './consumer.store.ts'
 import {
   consumerNotices,
@@ -49,9 +49,9 @@ const lapsed = [{key: '', name: '', facts: {}, hasLapsed: true}]
 
 /** The legal duties in a consumer dispute that can no longer be fulfilled once the matter is closed. */
 const lapsedByClosing = (row: NumberedDispute) => ({
-  [counterRules.notices]: lapsed,
-  [counterRules.mediation]: lapsed,
-  [counterRules.referral]: owesReferralAfterClosing(row) ? [] : lapsed,
+  [serviceCounterRuleIds.notices]: lapsed,
+  [serviceCounterRuleIds.mediation]: lapsed,
+  [serviceCounterRuleIds.referral]: owesReferralAfterClosing(row) ? [] : lapsed,
 })
 
 export const disputeRuleSubject: RuleSubject = {
@@ -62,11 +62,11 @@ export const disputeRuleSubject: RuleSubject = {
     const {db} = deps
     const rows = await readFilteredBatch(
       which,
-      (some) => disputesToEvaluate(db, some),
+      (some) => loadDisputesForRuleCheck(db, some),
       (all) => all.filter(({receivedOn}) => on === null || receivedOn <= on),
     )
     if (rows.length === 0) return []
-    const law = await loadCounterDeadlines(deps, db)
+    const law = await loadServiceCounterDeadlines(deps, db)
     const changedAt = await loadComplaintSheetEditTimes(db, pluckIds(rows.filter(hasUndatedNotices)))
     // Infers a date by which the consumer had received the required notices. If the complaint sheet was last saved by
     // the deadline, the notices ticked on it must have been given on time. A later save does not show when they were
@@ -104,7 +104,7 @@ export const disputeRuleSubject: RuleSubject = {
     hears: [matterSubject],
     ids: async (db, events) =>
       (
-        await disputeIds(
+        await selectExistingDisputeIds(
           db,
           events.map(({subjectId}) => subjectId),
         ).execute()

@@ -4,7 +4,7 @@ import {
   buildNameLookup,
   canSome,
   type Reader,
-  type RecordBatch,
+  type RecordBatchSelector,
   type RecordKind,
   readBatch,
   rowById,
@@ -49,7 +49,7 @@ const withMatter = (db: Reader) =>
 const matterAccessCondition = (ability: Ability, action: Action<'Matter'>) =>
   visible(ability, action, matterSubject, 'matter')
 
-export const disputeRecords: Record<string, RecordKind> = {
+export const disputeRecordKinds: Record<string, RecordKind> = {
   [disputeSubject]: {
     label: 'consumer.one',
     messages: 'consumer',
@@ -99,7 +99,7 @@ export const findDisputeWithNumber = (db: Reader, id: string) =>
 
 export type NumberedDispute = NonNullable<Awaited<ReturnType<typeof findDisputeWithNumber>>>
 
-export function disputesToEvaluate(db: Reader, which: RecordBatch) {
+export function loadDisputesForRuleCheck(db: Reader, which: RecordBatchSelector) {
   const all = withNumber(db).where('matter.state', 'not in', ['joined', 'handed-over']).where(isNotMistakenMatter)
   return readBatch(all, 'matter.id', which)
 }
@@ -130,7 +130,7 @@ export const loadDisputeProgress = (db: Reader, id: string) =>
     .orderBy('mediation.round', 'desc')
     .executeTakeFirst()
 
-export const disputeIds = (db: Reader, ids: readonly string[]) =>
+export const selectExistingDisputeIds = (db: Reader, ids: readonly string[]) =>
   db
     .selectFrom('consumerDispute')
     .select('id')

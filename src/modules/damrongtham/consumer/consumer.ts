@@ -48,7 +48,7 @@ export function nextDisputeStep({dispute, meetings}: Pick<DisputeCase, 'dispute'
   return dispute.evidenceAskedOn ? 'evidence-came' : 'evidence'
 }
 
-export const mediationEndsOn = ({meetings, law}: Pick<DisputeCase, 'meetings' | 'law'>): Day | null =>
+export const getMediationDeadline = ({meetings, law}: Pick<DisputeCase, 'meetings' | 'law'>): Day | null =>
   law.dueOn('mediation', {firstMediationOn: meetings[0]?.heldOn ?? null})
 
 export const maxMediationMeetings = ({meetings, law, today}: DisputeCase): number =>
@@ -78,7 +78,7 @@ function nextStepDeadlines(it: DisputeProgress): DueAction[] {
   if (step === 'sheet' || step === 'evidence')
     return [due(step, addDays(matter.receivedOn, law.number('evidenceDays', matter.receivedOn)))]
   if (step === 'referral') return [due(step, law.dueOn('referral', {unsettledKnownOn: dispute?.unsettledKnownOn}))]
-  const endsOn = step === 'outcome' ? null : mediationEndsOn(it)
+  const endsOn = step === 'outcome' ? null : getMediationDeadline(it)
   const ending = endsOn ? [due('mediation', endsOn)] : []
   if (step === 'record') return [due(step, meetings.at(-1)?.plannedOn), ...ending]
   return endsOn ? ending : [due(step)]

@@ -4,7 +4,12 @@ import {translator} from '#core'
 import {linesToBlocks} from '#services/approvals'
 import {markWithheld} from '#services/documents'
 import {type Day, formatBaht} from '#thai'
-import {type CounterLetters, handwritingBlank, labelledValuesBlock, longDay} from '../counter/paper.ts'
+import {
+  type CounterLetters,
+  formatLongThaiDocumentDate,
+  handwritingBlank,
+  labelledValuesBlock,
+} from '../counter/paper.ts'
 import {matterNumber} from '../matter/matter.ts'
 import type {NumberedDispute} from './consumer.store.ts'
 import type {MediationTable} from './tables.ts'
@@ -36,7 +41,7 @@ export const complaintDetailsBlock = (row: NumberedDispute, name = buyerNamePlac
   labelledValuesBlock({
     ...buildDisputePartyDetails(row),
     ผู้บริโภค: name,
-    วันที่ซื้อหรือทำสัญญา: row.boughtOn && longDay(row.boughtOn),
+    วันที่ซื้อหรือทำสัญญา: row.boughtOn && formatLongThaiDocumentDate(row.boughtOn),
     ราคา: row.price === null ? null : `${formatBaht(row.price)} บาท`,
     วิธีชำระเงิน: row.paidBy,
     ความเสียหาย: row.damage,
@@ -47,13 +52,13 @@ export const complaintDetailsBlock = (row: NumberedDispute, name = buyerNamePlac
 const receiptSentence = (from: string) => `ศูนย์ดำรงธรรมจังหวัดได้รับเรื่องร้องทุกข์${from} เมื่อวันที่ {วันที่รับเรื่อง} กรณี {สินค้าหรือบริการ}`
 
 const commonFacts = (row: NumberedDispute) => ({
-  วันที่รับเรื่อง: longDay(row.receivedOn),
+  วันที่รับเรื่อง: formatLongThaiDocumentDate(row.receivedOn),
   สินค้าหรือบริการ: row.goods,
   ผู้ประกอบธุรกิจ: row.firmName,
   ความประสงค์ของผู้บริโภค: row.wish,
 })
 
-export const evidenceLetter = (row: NumberedDispute, on: Day): CounterLetters => ({
+export const buildEvidenceRequestLetter = (row: NumberedDispute, on: Day): CounterLetters => ({
   kind: 'consumer-evidence',
   heads: [{title: 'ขอให้ส่งพยานหลักฐานเพิ่มเติม', on, to: petitioner(row), letter: row.evidenceLetter}],
   shipped: `
@@ -69,7 +74,11 @@ const invitation = (from: string, bring: string) => `
   จังหวัดขอเชิญท่านร่วมการไกล่เกลี่ย ในวันที่ {วันนัด} เวลา {เวลานัด} น. ณ {สถานที่} โดยโปรดนำ${bring}มาด้วย ทั้งนี้ การไกล่เกลี่ยเป็นไปโดยสมัครใจและเป็นการลับ
   จึงเรียนมาเพื่อโปรดเข้าร่วมตามวัน เวลา และสถานที่ดังกล่าว`
 
-export function invitationLetters(row: NumberedDispute, on: Day, meeting: MediationTable): CounterLetters {
+export function buildMediationInvitationLetters(
+  row: NumberedDispute,
+  on: Day,
+  meeting: MediationTable,
+): CounterLetters {
   const {round, plannedOn, beginsAt, venue, letter} = meeting
   const head = (to: string) => ({title: `ขอเชิญร่วมการไกล่เกลี่ยข้อพิพาท ครั้งที่ ${round}`, on, to, letter})
   return {
@@ -79,7 +88,7 @@ export function invitationLetters(row: NumberedDispute, on: Day, meeting: Mediat
       ${invitation('จากผู้บริโภค', 'เอกสารที่เกี่ยวข้องและหนังสือมอบอำนาจ (ถ้ามี) ')}
       {ขึ้นหนังสือฉบับที่สอง}
       ${invitation('ของท่านเกี่ยวกับ {ผู้ประกอบธุรกิจ}', 'บัตรประจำตัวประชาชนและพยานหลักฐาน')}`,
-    required: {วันนัด: longDay(plannedOn), เวลานัด: beginsAt.replace(':', '.'), สถานที่: venue},
+    required: {วันนัด: formatLongThaiDocumentDate(plannedOn), เวลานัด: beginsAt.replace(':', '.'), สถานที่: venue},
     optional: commonFacts(row),
   }
 }
@@ -88,7 +97,7 @@ const unsettled = '{การไกล่เกลี่ยที่ผ่าน
 
 export function referralLetters(row: NumberedDispute, on: Day, meetings: MediationTable[]): CounterLetters {
   const {letter} = row
-  const days = meetings.flatMap(({heldOn}) => (heldOn ? `วันที่ ${longDay(heldOn)}` : []))
+  const days = meetings.flatMap(({heldOn}) => (heldOn ? `วันที่ ${formatLongThaiDocumentDate(heldOn)}` : []))
   const tried = days.length > 0 ? `ศูนย์ได้ไกล่เกลี่ยแล้ว ${days.length} ครั้ง เมื่อ${days.join(' และ')}` : ''
   return {
     kind: 'consumer-referral',

@@ -14,7 +14,7 @@ import {
 } from '../counter/step.ts'
 import {disputeTemplates} from './consumer.papers.ts'
 import {disputes, findMediationByRound, mediations} from './consumer.store.ts'
-import {type DisputeCase, maxMediationMeetings, mediationEndsOn} from './consumer.ts'
+import {type DisputeCase, getMediationDeadline, maxMediationMeetings} from './consumer.ts'
 import {defineDisputeStep, findCentreNextDisputeStep, requireDispute} from './sheet.steps.ts'
 
 const findPlannedMeeting = ({meetings}: DisputeCase) => meetings.find(({heldOn}) => heldOn === null)
@@ -27,7 +27,7 @@ const meetingsHeld = ({meetings}: DisputeCase) => meetings.filter(({heldOn}) => 
 export const earliestNextStepDate = (it: DisputeCase) => meetingsHeld(it).at(-1)?.heldOn ?? it.matter.receivedOn
 
 export const canHoldMediation = (it: DisputeCase): boolean =>
-  meetingsHeld(it).length < maxMediationMeetings(it) && it.today <= (mediationEndsOn(it) ?? it.today)
+  meetingsHeld(it).length < maxMediationMeetings(it) && it.today <= (getMediationDeadline(it) ?? it.today)
 
 export const timeOfDaySchema = requiredText(20)
   .transform((typed) => readClockTime(typed) ?? '')
@@ -46,7 +46,7 @@ export const mediationInvitationStep = defineDisputeStep({
     return (due === 'evidence' || due === 'evidence-came' || due === 'record' || due === 'agreement') && 'also'
   },
   fields: (it) => ({
-    plannedOn: boundedPlannedDateField(earliestNextStepDate(it), mediationEndsOn(it)),
+    plannedOn: boundedPlannedDateField(earliestNextStepDate(it), getMediationDeadline(it)),
     beginsAt: field.custom({kind: 'text', max: 20, width: 'short', help: true}, timeOfDaySchema),
     venue: field.text(240),
     letter: counterLetterNumberField,

@@ -2,7 +2,7 @@
 
 import {can} from '#core'
 import type {FormToFixBreachContext, RuleSubject} from '#core/rules'
-import {counterRules} from '../counter/law.ts'
+import {serviceCounterRuleIds} from '../counter/law.ts'
 import {isMatterOpen, matterPath, matterSubject} from '../matter/matter.ts'
 import {triagePath} from '../triage/triage.ts'
 import {loadDisputeProgress} from './consumer.store.ts'
@@ -16,11 +16,11 @@ type Progress = NonNullable<Awaited<ReturnType<typeof loadDisputeProgress>>>
  */
 function findFormName(matter: Progress, {ruleId, isPast}: FormToFixBreachContext): string | null {
   if (isPast) return 'correction'
-  if (ruleId === counterRules.notices)
+  if (ruleId === serviceCounterRuleIds.notices)
     return isMatterOpen(matter) && listMissingNotices(matter).length > 0 ? 'sheet' : 'correction'
-  if (ruleId === counterRules.referral)
+  if (ruleId === serviceCounterRuleIds.referral)
     return matter.state === 'ours' || owesReferralAfterClosing(matter) ? 'referral' : null
-  if (ruleId !== counterRules.mediation || matter.state !== 'ours') return null
+  if (ruleId !== serviceCounterRuleIds.mediation || matter.state !== 'ours') return null
   if (matter.lastResult === null) return 'record'
   return matter.lastResult === 'agreed' ? 'agreement' : 'unsettled'
 }

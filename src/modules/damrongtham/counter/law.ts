@@ -5,7 +5,7 @@ import {type Deadlines, loadRuleDeadlines} from '#modules/compliance'
 import type {Task} from '#services/tasks'
 import {type Day, endOfTime} from '#thai'
 
-export const counterRules = {
+export const serviceCounterRuleIds = {
   notices: 'consumer-protection/consumer-told-four-things',
   mediation: 'consumer-protection/mediation-in-90-days',
   referral: 'consumer-protection/unsettled-referred-in-30-days',
@@ -14,14 +14,14 @@ export const counterRules = {
 }
 
 const numbers = {
-  evidenceDays: {rule: counterRules.notices, name: 'evidenceDays'},
-  mostMeetings: {rule: counterRules.mediation, name: 'mostMeetings'},
+  evidenceDays: {rule: serviceCounterRuleIds.notices, name: 'evidenceDays'},
+  mostMeetings: {rule: serviceCounterRuleIds.mediation, name: 'mostMeetings'},
 }
 
-export type CounterDeadlines = Deadlines<keyof typeof counterRules, keyof typeof numbers>
+export type CounterDeadlines = Deadlines<keyof typeof serviceCounterRuleIds, keyof typeof numbers>
 
-export const loadCounterDeadlines = (deps: Deps, db: Reader): Promise<CounterDeadlines> =>
-  loadRuleDeadlines(deps, db, counterRules, numbers)
+export const loadServiceCounterDeadlines = (deps: Deps, db: Reader): Promise<CounterDeadlines> =>
+  loadRuleDeadlines(deps, db, serviceCounterRuleIds, numbers)
 
 /** A pending action with its due date. `what` is a message key. */
 export type DueAction = {what: string; dueOn: Day | null}

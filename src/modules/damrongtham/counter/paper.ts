@@ -14,7 +14,7 @@ import {buildMatterSignature} from '../link/signer.ts'
 
 export const counterDocumentView = 'damrongtham/counter/paper'
 
-export const longDay = (day: Day): string => formatDay(day, 'th', 'long')
+export const formatLongThaiDocumentDate = (day: Day): string => formatDay(day, 'th', 'long')
 
 /** A dotted line to be filled in by hand. */
 export const handwritingBlank = '.'.repeat(48)
@@ -32,7 +32,7 @@ export const numberedParagraphs = (lines: readonly string[]): DocumentBlock[] =>
  * One part of a printed document. With `to` it is a letter from the province, and otherwise a record that its `signers`
  * sign.
  */
-export type CounterDocumentPart = {
+export type ServiceCounterDocumentPart = {
   title: string
   on: Day
   to?: string
@@ -48,11 +48,11 @@ const signatureOf = (deps: Deps, db: Reader, {unitId, matterId}: DocumentContext
   matterId ? buildMatterSignature(deps, db, matterId, {unitId, day}) : loadLetterSignatureBlock(deps, db, {unitId, day})
 
 /** Builds the print model of a document. Each of its parts starts on a new page. */
-export async function buildCounterDocument(
+export async function buildServiceCounterDocument(
   deps: Deps,
   db: Reader,
   about: DocumentContext,
-  leaves: [CounterDocumentPart, ...CounterDocumentPart[]],
+  leaves: [ServiceCounterDocumentPart, ...ServiceCounterDocumentPart[]],
 ) {
   const {unit: province} = await loadOfficeNames(deps, db, about.unitId)
   const [first] = leaves
@@ -69,7 +69,7 @@ export async function buildCounterDocument(
     leaves: leaves.map(({title, on, to = null, letter = null, enclosed = null, blocks, signers = []}, at) => ({
       isFurther: at > 0,
       title,
-      date: longDay(on),
+      date: formatLongThaiDocumentDate(on),
       to,
       letter,
       enclosed,
@@ -85,7 +85,7 @@ export async function buildCounterDocument(
 
 const secondLetter = 'หนังสือฉบับที่สอง'
 
-type Head = Omit<CounterDocumentPart, 'blocks' | 'signers'>
+type Head = Omit<ServiceCounterDocumentPart, 'blocks' | 'signers'>
 
 /**
  * One letter, or two letters that are sent together. Two letters are edited as a single text, in which the placeholder
@@ -117,6 +117,9 @@ export async function buildCounterLetters(
   const blocks: DocumentBlock[] = [...paragraph(document.opening), ...document.blocks, ...paragraph(document.closing)]
   const end = second ? blocks.indexOf(divider) : blocks.length
   const further = second ? [{...second, blocks: blocks.slice(end + 1)}] : []
-  const {model} = await buildCounterDocument(deps, db, place, [{...first, blocks: blocks.slice(0, end)}, ...further])
+  const {model} = await buildServiceCounterDocument(deps, db, place, [
+    {...first, blocks: blocks.slice(0, end)},
+    ...further,
+  ])
   return {model: {...model, document}, wording, named: []}
 }

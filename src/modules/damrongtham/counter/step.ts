@@ -6,12 +6,12 @@ import {conflict, notFound, type Problem} from '#lib'
 import {listDuplicateRegistryNumberQuestions} from '#services/documents'
 import type {Day} from '#thai'
 import {
-  type Consequence,
   type Ctx,
   correctionReason,
   type Fields,
   field,
   type Input,
+  type LabelledDerivedValue,
   parseFields,
   type RequestState,
   type Submission,
@@ -47,7 +47,7 @@ export type CaseSteps<Case> = Readonly<Record<string, Step<Case>>>
  * Returns an object's own entry with the given name.
  * @throws Refusal not-found
  */
-export function requireNamedEntry<T>(all: Readonly<Record<string, T>>, name: unknown): T {
+export function requireOwnProperty<T>(all: Readonly<Record<string, T>>, name: unknown): T {
   const found = typeof name === 'string' && Object.hasOwn(all, name) ? all[name] : undefined
   if (!found) throw notFound()
   return found
@@ -63,7 +63,7 @@ function requireOffered<Case>(step: Step<Case>, it: Case): void {
  * @param version the locked record's version, or 0 if there is no record yet
  * @throws Refusal conflict, invalid
  */
-export async function takeStep<Case>(
+export async function runCaseStep<Case>(
   tx: Tx,
   deps: Deps,
   step: Step<Case>,
@@ -98,7 +98,7 @@ const withoutValidation = (fields: Fields): Fields =>
   Object.fromEntries(Object.entries(fields).map(([name, each]) => [name, field.withSchema(each, z.unknown())]))
 
 /** Builds the form options for the step that the URL names. Its messages are under `<keyPrefix>.step.<name>`. */
-export function stepForm<Case>(deps: Deps, keyPrefix: string, take: Take) {
+export function buildCaseStepFormOptions<Case>(deps: Deps, keyPrefix: string, take: Take) {
   const fields: Fields = {}
   return {
     fields,
@@ -164,18 +164,18 @@ export const longTextField = <const E extends {optional?: true; help?: true}>(ex
  * A completed step of a consumer dispute or permit application. `label` is a message key. `round` numbers a step that
  * can repeat, such as a mediation meeting or a letter.
  */
-export type TakenStep = {name: string; label: string; round?: number}
+export type CompletedCaseStep = {name: string; label: string; round?: number}
 
-const keyOf = ({name, round}: TakenStep) => (round ? `${name}-${round}` : name)
-const labelOf = ({label, round}: TakenStep, t: Translate) => (round ? `${t(label)} (${round})` : t(label))
+const keyOf = ({name, round}: CompletedCaseStep) => (round ? `${name}-${round}` : name)
+const labelOf = ({label, round}: CompletedCaseStep, t: Translate) => (round ? `${t(label)} (${round})` : t(label))
 
 export const stepWithdrawalFields = {
   step: field.custom({kind: 'radios', label: 'centreCorrection.step'}, requiredText(40)),
   reason: correctionReason,
 }
-export type StepWithdrawal = Input<typeof stepWithdrawalFields>
+export type CaseStepWithdrawalInput = Input<typeof stepWithdrawalFields>
 
-export const buildCompletedStepOptions = (steps: readonly TakenStep[], t: Translate) => ({
+export const buildCompletedStepOptions = (steps: readonly CompletedCaseStep[], t: Translate) => ({
   step: {options: steps.map((step) => ({value: keyOf(step), label: labelOf(step, t)}))},
 })
 
@@ -183,17 +183,17 @@ export const buildCompletedStepOptions = (steps: readonly TakenStep[], t: Transl
  * Returns the chosen step and all later steps, which are withdrawn with it.
  * @throws Refusal conflict
  */
-export function stepAndLaterSteps<T extends TakenStep>(steps: readonly T[], key: string): T[] {
+export function listChosenAndLaterSteps<T extends CompletedCaseStep>(steps: readonly T[], key: string): T[] {
   const at = steps.findIndex((step) => keyOf(step) === key)
   if (at < 0) throw conflict('centreCorrection.problem.withdrawn')
   return steps.slice(at)
 }
 
 export const describeStepWithdrawalEffects = (
-  steps: readonly TakenStep[],
+  steps: readonly CompletedCaseStep[],
   dues: readonly DueAction[],
   t: Translate,
-): Consequence[] => [
+): LabelledDerivedValue[] => [
   ...steps.map((step) => ({label: labelOf(step, t), value: t('centreCorrection.recorded')})),
   ...dues.map(({what, dueOn}) => ({
     ...buildDatePreviewRow(what, dueOn, t),

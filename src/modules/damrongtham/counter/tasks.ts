@@ -8,15 +8,15 @@ import {matterNumber, matterPath} from '../matter/matter.ts'
 import {readPermitRecordsStartDate} from '../permission/explanations.ts'
 import {listOpenPermitRequests} from '../permission/permission.store.ts'
 import {listPermitDeadlines, permitRequestPath} from '../permission/permission.ts'
-import {type DueAction, loadCounterDeadlines, pickSoonestTasks} from './law.ts'
+import {type DueAction, loadServiceCounterDeadlines, pickSoonestTasks} from './law.ts'
 
-export async function counterTasks(deps: Deps, {ability}: Caller): Promise<Task[]> {
+export async function loadDisputeAndPermitTasks(deps: Deps, {ability}: Caller): Promise<Task[]> {
   const {db} = deps
   const today = deps.clock.today()
   const [disputes, requests, law] = await Promise.all([
     listActiveDisputes(db, ability),
     listOpenPermitRequests(db, ability),
-    loadCounterDeadlines(deps, db),
+    loadServiceCounterDeadlines(deps, db),
   ])
   const recordsBeginOn = await readPermitRecordsStartDate(
     deps,

@@ -1,13 +1,13 @@
 import {canSome, type Module, type Reader} from '#core'
 import {buildNoDataCardIfModuleUnused, buildOverviewCard} from '#services/briefing'
 import {formatNumber} from '#thai'
-import type {PageReader} from '#web'
+import type {PageViewerContext} from '#web'
 import {buildBarChart} from '#web/charts'
 import {countOverdueReferralsByAgency} from '../link/link.store.ts'
 import {referralSubject, serviceLinksPath} from '../link/link.ts'
 import {matterListPath} from '../list/list.ts'
 import {matterSubject, openMatterStates} from '../matter/matter.ts'
-import {centreRecordSource} from '../records-begin.store.ts'
+import {centreRecordKeepingStartSource} from '../records-begin.store.ts'
 import {openMatterCountsQuery} from './desk.store.ts'
 
 const maxAgencies = 5
@@ -19,11 +19,11 @@ export const centreOverviewCards: NonNullable<Module['overview']> = async ({db},
 }
 
 /** The open matters by state and, if there are any, the agencies that are late with their answers. */
-export async function centreCards(db: Reader, counts: {state: string; count: number}[], reader: PageReader) {
+export async function centreCards(db: Reader, counts: {state: string; count: number}[], reader: PageViewerContext) {
   const {ability, today, t} = reader
   const heading = {id: 'matters', title: t('overview.matters.title'), href: matterListPath({state: 'open'})}
   const unrecorded =
-    counts.length === 0 && (await buildNoDataCardIfModuleUnused(db, centreRecordSource, heading, reader))
+    counts.length === 0 && (await buildNoDataCardIfModuleUnused(db, centreRecordKeepingStartSource, heading, reader))
   if (unrecorded) return [unrecorded]
   const overdue = canSome(ability, 'read', referralSubject)
     ? await countOverdueReferralsByAgency(db, ability, today)

@@ -43,7 +43,7 @@ export const petitionerSection: MatterSection = async (reading) => {
   }
 }
 
-export const relatedSection: MatterSection = async (reading) => {
+export const relatedMattersSection: MatterSection = async (reading) => {
   const {deps, caller, matter, may, lang, t} = reading
   const {id, joinedToId, aboutId, state} = matter
   const [named, joined, later] = await Promise.all([

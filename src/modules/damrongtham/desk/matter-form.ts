@@ -22,7 +22,7 @@ export const matterForms = (router: Routes, deps: Deps, messages: string) =>
   })
 
 /** Returns page options that use one message as both the form's title and its button label. */
-export const titleAndButton = (key: string, t: Translate) => ({title: t(key), verb: t(key)})
+export const buildTitleAndButtonLabels = (key: string, t: Translate) => ({title: t(key), verb: t(key)})
 
 /** Returns page options that put the matter's title before the form's lead text. */
 export const prefixIntroWithMatterTitle = (key: string) => (matter: MatterTable, t: Translate) => ({
@@ -35,7 +35,7 @@ export const reasonField = field.text(500, {label: 'desk.field.reason', help: 'd
  * Builds a form field for the date on which an action on a matter really took place. That date decides which reporting
  * period includes the matter.
  */
-export const actDayField = (label: string) => field.actDay({label, help: 'desk.help.actDay', optional: true})
+export const matterActionDateField = (label: string) => field.actDay({label, help: 'desk.help.actDay', optional: true})
 
 /** A checkbox field whose values are IDs. The form's `widgets` supplies the options, and its action validates them. */
 export const idCheckboxesField = (label: string) =>
@@ -54,8 +54,8 @@ export const hasUnparsedField = (input: object): boolean => Object.values(input)
  * Builds the title, button label and introduction of a form that corrects or withdraws a record. The introduction is
  * `about`, which describes the record, followed by the message `centreCorrection.lead.<name>`.
  */
-export const correctionPage = (verb: 'correct' | 'withdraw', name: string, about: string, t: Translate) => ({
-  ...titleAndButton(`centreCorrection.${verb}`, t),
+export const buildCorrectionFormLabels = (verb: 'correct' | 'withdraw', name: string, about: string, t: Translate) => ({
+  ...buildTitleAndButtonLabels(`centreCorrection.${verb}`, t),
   lead: `${about} · ${t(`centreCorrection.lead.${name}`)}`,
   ...(verb === 'withdraw' && {grave: true as const}),
 })

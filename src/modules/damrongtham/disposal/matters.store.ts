@@ -5,8 +5,8 @@ import {randomBytes} from 'node:crypto'
 import {type Reader, type Tx, visible} from '#core'
 import {pluckIds} from '#lib'
 import {deleteResultFollowUps} from '#modules/compliance'
-import {type DisposableRecordType, extractRowTexts, wipeServiceData} from '#services/disposal'
-import {listMatterBars} from '../concern/concern.store.ts'
+import {type DisposableRecordType, extractRowTexts, wipeDataAttachedToRecords} from '#services/disposal'
+import {listMatterAccessExclusions} from '../concern/concern.store.ts'
 import {disputeSubject} from '../consumer/consumer.ts'
 import {visitSubject} from '../field/visit.ts'
 import {referralEnclosureSubject, referralEntrySubject, referralSubject} from '../link/link.ts'
@@ -14,7 +14,7 @@ import {parseMatterNumber} from '../list/list.ts'
 import {matters} from '../matter/matter.store.ts'
 import {matterNoteSubject, matterNumber, matterPath, matterSubject} from '../matter/matter.ts'
 import {decryptPetitionerIdentity, emptyIdentityColumns, petitionerSubject} from '../matter/petitioner.ts'
-import {thai} from '../notification/notification.ts'
+import {translateToThai} from '../notification/notification.ts'
 
 type NumberedMatter = {id: string; number: number; fiscalYear: number}
 
@@ -93,9 +93,9 @@ async function destroyMatter(tx: Tx, id: string): Promise<void> {
   const rows = await loadMatterRows(db, ids)
   // The matter's access bars name people, so they are destroyed too. To keep those people out, only the centre may read
   // what remains.
-  const readers = (await listMatterBars(db, id)).length > 0 ? {centreOnly: 1} : {}
+  const readers = (await listMatterAccessExclusions(db, id)).length > 0 ? {centreOnly: 1} : {}
   await deleteResultFollowUps(tx, [...ids, ...pluckIds(rows.links)])
-  await wipeServiceData(tx, {
+  await wipeDataAttachedToRecords(tx, {
     [matterSubject]: ids,
     [petitionerSubject]: ids,
     [matterNoteSubject]: pluckIds(rows.notes),
@@ -122,7 +122,13 @@ async function destroyMatter(tx: Tx, id: string): Promise<void> {
       .set({...emptyIdentityColumns, receiptHash: randomBytes(32).toString('hex')})
       .where('id', '=', petitioner.id)
       .execute()
-  const emptied = {title: thai('disposal.placeholder'), what: '', searchText: '', spot: null, destroyedOn: tx.today}
+  const emptied = {
+    title: translateToThai('disposal.placeholder'),
+    what: '',
+    searchText: '',
+    spot: null,
+    destroyedOn: tx.today,
+  }
   for (const matter of rows.matters) await matters.update(tx, matter, {...emptied, ...readers})
 }
 

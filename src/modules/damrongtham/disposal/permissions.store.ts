@@ -2,10 +2,10 @@
 
 import type {Ability, Reader} from '#core'
 import {deleteResultFollowUps} from '#modules/compliance'
-import {type DisposableRecordType, wipeServiceData} from '#services/disposal'
+import {type DisposableRecordType, wipeDataAttachedToRecords} from '#services/disposal'
 import {parseMatterNumber} from '../list/list.ts'
 import {matterNumber} from '../matter/matter.ts'
-import {thai} from '../notification/notification.ts'
+import {translateToThai} from '../notification/notification.ts'
 import {permitRequests} from '../permission/permission.store.ts'
 import {permitRequestSubject} from '../permission/permission.ts'
 
@@ -37,10 +37,13 @@ export const disposablePermitRequests: DisposableRecordType = {
   async destroy(tx, id) {
     const delays = await tx.db.selectFrom('permissionDelay').select('id').where('requestId', '=', id).execute()
     await deleteResultFollowUps(tx, [id])
-    await wipeServiceData(tx, {[permitRequestSubject]: [id], PermissionDelay: delays.map((delay) => delay.id)})
+    await wipeDataAttachedToRecords(tx, {
+      [permitRequestSubject]: [id],
+      PermissionDelay: delays.map((delay) => delay.id),
+    })
     await tx.db.updateTable('permissionDelay').set({why: ''}).where('requestId', '=', id).execute()
     const emptied = {
-      applicant: thai('disposal.placeholder'),
+      applicant: translateToThai('disposal.placeholder'),
       contactSealed: '',
       grounds: null,
       gaps: '[]',

@@ -2,16 +2,16 @@ import {type Ability, type Deps, hasChangedFields, type Reader, type Tx} from '#
 import {conflict, invalid, type Problem} from '#lib'
 import {lockProvince} from '#modules/personnel'
 import {validateUploads} from '#services/files'
-import {noteLateEntry} from '#services/from-paper'
+import {logBackdatedActionForAuditors} from '#services/from-paper'
 import {hashReceiptCode, isReceiptCode, newReceiptCode} from '#services/portal'
 import {readSetting} from '#services/settings'
 import {addYears, cleanText, type Day, fiscalYearOf, thaiWordSegmenter} from '#thai'
 import {buildFieldError} from '#web/fields'
-import {addMatterBars, barMentionedPeople} from '../concern/concern.actions.ts'
-import {parseConcernAnswer} from '../concern/concern.form.ts'
-import {listMatterBars} from '../concern/concern.store.ts'
+import {barMentionedPeople, barPeopleFromMatter} from '../concern/concern.actions.ts'
+import {parsePeopleConcernedForm} from '../concern/concern.form.ts'
+import {listMatterAccessExclusions} from '../concern/concern.store.ts'
 import {listReferralsByOrigin} from '../link/link.store.ts'
-import {syncReferralsWithReceipt} from '../link/sync.ts'
+import {syncReferralsAfterReceiptCorrection} from '../link/sync.ts'
 import {listMattersByNumber} from '../list/list.store.ts'
 import {parseMatterNumber} from '../list/list.ts'
 import {addMatterNote, buildMatterSearchText, createMatter} from '../matter/matter.actions.ts'
@@ -74,7 +74,7 @@ export async function validateNewMatter(
   input: Partial<NewMatterInput>,
 ) {
   const {aboutId, problems: wrongAbout} = await resolveEarlierMatter(db, ability, input)
-  const concern = await parseConcernAnswer({db, provinceId: unitId, day: today}, input)
+  const concern = await parsePeopleConcernedForm({db, provinceId: unitId, day: today}, input)
   const {code, files = []} = input
   const isWrongCode =
     code && (!isReceiptCode(code) || (await findMatterIdByReceiptHash(db, hashReceiptCode(keys, code))))
@@ -119,11 +119,11 @@ export async function enterMatter(
   const entry = {unitId, receivedOn, aboutId, ...buildMatterColumns(input), ...columns}
   const {matter} = await createMatter(tx, {keys}, entry, {identity, uploads: input.files, code, concerns})
   // A matter that refers to an earlier matter reveals details of it, so it inherits that matter's access bars.
-  if (aboutId) await addMatterBars(tx, matter, await listMatterBars(db, aboutId))
+  if (aboutId) await barPeopleFromMatter(tx, matter, await listMatterAccessExclusions(db, aboutId))
   if (key) await matterEntries.insert(tx, {matterId: matter.id}, key)
   // Forms normally log a past date as a late entry automatically. This form bypasses that mechanism by opening its own
   // transaction, so the receipt date is logged explicitly.
-  await noteLateEntry(tx, deps, 'matter-received', {subjectId: matter.id, unitId}, receivedOn)
+  await logBackdatedActionForAuditors(tx, deps, 'matter-received', {subjectId: matter.id, unitId}, receivedOn)
   await linkMatterToOuting(tx, matter, input)
   return {matter, code}
 }
@@ -214,9 +214,10 @@ export async function correctMatter(
     reason ? {reason} : {},
   )
   await backdateMatterClassification(tx, id)
-  await syncReferralsWithReceipt(tx, matter, receivedOn, hasChangedFields(matter, numbering))
+  await syncReferralsAfterReceiptCorrection(tx, matter, receivedOn, hasChangedFields(matter, numbering))
   await barMentionedPeople(tx, matter, `${changes.title}\n${changes.what}`, `${matter.title}\n${matter.what}`)
-  if (aboutId && aboutId !== matter.aboutId) await addMatterBars(tx, matter, await listMatterBars(tx.db, aboutId))
+  if (aboutId && aboutId !== matter.aboutId)
+    await barPeopleFromMatter(tx, matter, await listMatterAccessExclusions(tx.db, aboutId))
   if (changes.what !== matter.what)
     await addMatterNote(tx, keys, matter, {kind: 'note', words: `รายละเอียดก่อนแก้ไข:\n${matter.what}`})
 }

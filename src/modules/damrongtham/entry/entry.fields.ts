@@ -4,33 +4,33 @@ import {z} from 'zod'
 import {parsePastedAddress} from '#lib'
 import {buildAcceptAttribute} from '#lib/file-kinds'
 import {arabicDigits} from '#thai'
-import {correctionReason, field, type Input, plainOptions} from '#web'
+import {correctionReason, field, type Input, toUntranslatedOptions} from '#web'
 import {choice, optionalChoice, optionalText, optionalWholeNumber} from '#web/fields'
-import {concernFields} from '../concern/concern.form.ts'
+import {peopleConcernedFields} from '../concern/concern.form.ts'
 import {reasonField} from '../desk/matter-form.ts'
 import {formatMatterLocation} from '../matter/matter.page.ts'
 import {matterNatures, petitionerKinds, replyChannels} from '../matter/matter.ts'
 import {type MatterChoices, parsePlaceKey, petitionerIdentityFields} from './entry.ts'
 
 /** Builds an optional select field from a list that the office maintains. */
-export const officeListField = (values: readonly string[]) =>
-  field.custom({kind: 'select', optional: true, options: plainOptions(values)}, optionalChoice(values))
+export const officeDefinedSelectField = (values: readonly string[]) =>
+  field.custom({kind: 'select', optional: true, options: toUntranslatedOptions(values)}, optionalChoice(values))
 
 export const placeOptions = (keys: readonly string[]) =>
   keys.map((value) => ({value, label: formatMatterLocation({...parsePlaceKey(value), spot: null})}))
 
 /** Builds the select fields whose options come from the office's lists, for use in a form's `adapt`. */
-export const buildOfficeListFields = ({place, topic, channel, importance}: MatterChoices) => ({
+export const buildMatterClassificationSelects = ({place, topic, channel, importance}: MatterChoices) => ({
   place: field.custom(
     {kind: 'select', label: 'desk.field.place', optional: true, options: placeOptions(place), blank: 'desk.unknown'},
     optionalChoice(place),
   ),
-  topic: officeListField(topic),
-  channel: field.custom({kind: 'select', options: plainOptions(channel), blank: null}, choice(channel)),
-  importance: officeListField(importance),
+  topic: officeDefinedSelectField(topic),
+  channel: field.custom({kind: 'select', options: toUntranslatedOptions(channel), blank: null}, choice(channel)),
+  importance: officeDefinedSelectField(importance),
 })
 
-const emptyListFields = buildOfficeListFields({place: [], topic: [], channel: [], importance: []})
+const emptyListFields = buildMatterClassificationSelects({place: [], topic: [], channel: [], importance: []})
 
 const matterFields = {
   what: field.textarea(16_000, {rows: 5, help: 'desk.help.what'}),
@@ -85,7 +85,7 @@ export type PetitionerContactInput = Input<typeof petitionerContactFields>
 
 const {name, phone, petitionerKind, mayShare, address, email, replyWay} = petitionerContactFields
 const {what, place, topic, channel, urgent, ...seldom} = matterFields
-const {named, ...concerned} = concernFields
+const {named, ...concerned} = peopleConcernedFields
 
 /** The fields that the new-matter form always shows. The remaining fields are in a collapsed section. */
 export const primaryMatterFields = {name, phone, what, place, topic, petitionerKind, mayShare, channel, urgent, named}

@@ -3,18 +3,23 @@ import {can, type Deps, transact} from '#core'
 import {idPattern, notFound} from '#lib'
 import {findRootUnitId} from '#modules/compliance'
 import {hashReceiptCode} from '#services/portal'
-import {type Ctx, callerWithSubmission, field, formGroup, parseQueryParams, type Routes} from '#web'
+import {type Ctx, field, formGroup, getCallerWithSubmissionId, parseQueryParams, type Routes} from '#web'
 import {loadAgencyHeadField} from '../concern/concern.form.ts'
-import {hasUnparsedField, matterForms, matterSubpath, titleAndButton} from '../desk/matter-form.ts'
+import {buildTitleAndButtonLabels, hasUnparsedField, matterForms, matterSubpath} from '../desk/matter-form.ts'
 import {createMatterSummariser} from '../list/list.page.ts'
 import {findSimilarMatters, searchMattersByPetitioner} from '../list/similar.ts'
-import {loadCentreLists} from '../lists.ts'
+import {loadCentreOptionLists} from '../lists.ts'
 import {describeMatterCorrectionEffects} from '../matter/consequences.ts'
 import {matters} from '../matter/matter.store.ts'
 import {deskPath, matterSubject} from '../matter/matter.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import {correctMatter, enterMatter, validateMatterCorrection, validateNewMatter} from './entry.actions.ts'
-import {buildOfficeListFields, matterCorrectionFields, newMatterFields, primaryMatterFields} from './entry.fields.ts'
+import {
+  buildMatterClassificationSelects,
+  matterCorrectionFields,
+  newMatterFields,
+  primaryMatterFields,
+} from './entry.fields.ts'
 import {findMatterBySubmission, findMatterIdByReceiptHash} from './entry.store.ts'
 import {
   buildMatterChoices,
@@ -28,7 +33,8 @@ import {findMatterTrackingUrl, showMatterReceipt} from './receipt.page.ts'
 
 export function matterEntryRoutes(router: Routes, deps: Deps): void {
   const {db, clock} = deps
-  const choices = async (matter?: MatterTable) => buildMatterChoices(await loadCentreLists(db, clock.today()), matter)
+  const choices = async (matter?: MatterTable) =>
+    buildMatterChoices(await loadCentreOptionLists(db, clock.today()), matter)
   const reading = ({state}: Ctx) => ({db, ability: state.caller.ability, today: clock.today()})
   const mobileChannelIn = ({channel}: MatterChoices) => channel.find((name) => name.includes('เคลื่อนที่')) ?? channel[0]
   const deskForm = formGroup(router, deps, {
@@ -41,8 +47,11 @@ export function matterEntryRoutes(router: Routes, deps: Deps): void {
     path: newMatterPath,
     fields: newMatterFields,
     async adapt(unitId, ctx) {
-      const listed = {...buildOfficeListFields(await choices()), ...(await loadAgencyHeadField(deps, unitId))}
-      const {submission} = callerWithSubmission(ctx)
+      const listed = {
+        ...buildMatterClassificationSelects(await choices()),
+        ...(await loadAgencyHeadField(deps, unitId)),
+      }
+      const {submission} = getCallerWithSubmissionId(ctx)
       if (!submission || !(await findMatterBySubmission(db, submission))) return listed
       // This submission is already registered, so accept its values even if they have since been removed from the
       // office's lists.
@@ -75,7 +84,7 @@ export function matterEntryRoutes(router: Routes, deps: Deps): void {
     // Uses `handle` instead of `run`, so that a phone that resubmits a matter gets the receipt instead of a redirect.
     handle: (unitId, input, {ctx}) =>
       transact(deps, ctx.state.caller, (tx) =>
-        enterMatter(tx, deps, unitId, input, callerWithSubmission(ctx).submission ?? undefined),
+        enterMatter(tx, deps, unitId, input, getCallerWithSubmissionId(ctx).submission ?? undefined),
       ),
     respond: ({matter, code}, _, ctx) => showMatterReceipt(ctx, deps, matter, code),
   })
@@ -120,7 +129,7 @@ export function matterEntryRoutes(router: Routes, deps: Deps): void {
   form('desk.correction', {
     path: matterSubpath(':id', 'correction'),
     fields: matterCorrectionFields,
-    adapt: async (matter) => buildOfficeListFields(await choices(matter)),
+    adapt: async (matter) => buildMatterClassificationSelects(await choices(matter)),
     widgets: () => ({receivedOn: {optional: false, help: 'form.dateHelp'}}),
     values: async ({aboutId, ...matter}) => ({
       ...matter,
@@ -128,7 +137,7 @@ export function matterEntryRoutes(router: Routes, deps: Deps): void {
       about: aboutId && (await matters.names(db, [aboutId], 'th')).get(aboutId),
     }),
     version: ({version}) => version,
-    page: (_, t) => titleAndButton('desk.correction.title', t),
+    page: (_, t) => buildTitleAndButtonLabels('desk.correction.title', t),
     check: async (input, matter, ctx) =>
       hasUnparsedField(input) ? (await validateMatterCorrection(reading(ctx), matter, input)).problems : [],
     follows: (reader, {id}, t) => describeMatterCorrectionEffects(deps, reader, id, t),

@@ -46,7 +46,7 @@ const handedOverItemsQuery = cachedQuery((db: Reader) =>
 /** Lists the committee agenda items about matters that were handed over to HR. */
 export const listHandedOverAgendaItems = (db: Reader) => handedOverItemsQuery(db, {})
 
-export const listHandedOverAgendaOffers = (db: Reader) =>
+export const listTransferredMattersAwaitingAgenda = (db: Reader) =>
   db
     .selectFrom('agendaOffer')
     .innerJoin('matter', 'matter.id', 'agendaOffer.subjectId')

@@ -1,25 +1,25 @@
 // Proposes a difficult matter to a committee. The petitioner's own text could identify them, so the committee receives
 // only the topic, the subdistrict and an officer's summary of the facts.
 
-import {type ActorLinks, canSome, type DefineAbilities, hasRole, type Listener, type LoadActorLinks} from '#core'
+import {type ActorAccessListLoader, type ActorLinks, canSome, type DefineAbilities, hasRole, type Listener} from '#core'
 import {pluckIds} from '#lib'
 import {invalidateAllAbilities} from '#services/accounts'
 import type {AgendaProposalKind} from '#services/agenda-offers'
 import {formatDay} from '#thai'
-import {findMattersWithBars, listMatterParties} from '../concern/concern.store.ts'
+import {listMatterParties, listMattersWithAccessBars} from '../concern/concern.store.ts'
 import {formatMatterLocation} from '../matter/matter.page.ts'
 import {matterNumber, matterSubject} from '../matter/matter.ts'
 import {findPetitionerMentions} from '../petitioner/naming.ts'
 import {listJoinedPetitioners} from '../petitioner/petitioner.store.ts'
 import {
   listHandedOverAgendaItems,
-  listHandedOverAgendaOffers,
   listMattersForCommittee,
+  listTransferredMattersAwaitingAgenda,
 } from './committee-offer.store.ts'
-import {restrictMatterAtCommittees, withdrawMatterFromCommittees} from './committee-withdrawal.ts'
+import {makeMatterAgendaItemsConfidential, withdrawMatterFromCommittees} from './committee-withdrawal.ts'
 
 declare module '#core' {
-  interface ActorLinkLists {
+  interface ActorLinkedRecordIds {
     'damrongtham.items-handed-over': string[]
   }
 }
@@ -29,7 +29,7 @@ export const matterAgendaProposalKind: AgendaProposalKind = {
   may: (ability) => canSome(ability, 'edit', matterSubject),
   async offers({db}, ability, which) {
     const rows = await listMattersForCommittee(db, ability, which)
-    const barred = await findMattersWithBars(db, pluckIds(rows), [])
+    const barred = await listMattersWithAccessBars(db, pluckIds(rows), [])
     return rows.map((matter) => ({
       id: matter.id,
       unitId: matter.unitId,
@@ -69,14 +69,14 @@ const hiddenItemsKey = 'damrongtham.items-handed-over'
  * Lists the agenda items to hide from committee members and secretaries because their matter was handed over to HR. An
  * item under discussion stays visible until it is closed, so that the meeting can continue.
  */
-export const loadHandedOverItemIds: LoadActorLinks = async (db, actor): Promise<ActorLinks> => {
+export const loadHiddenAgendaItemIds: ActorAccessListLoader = async (db, actor): Promise<ActorLinks> => {
   if (!hasRole(actor, 'committee-member', 'committee-secretary')) return {}
   return {
     [hiddenItemsKey]: (await listHandedOverAgendaItems(db)).filter(({state}) => state !== 'open').map(({id}) => id),
   }
 }
 
-export const handedOverItemAbilities: DefineAbilities = ({forbid, tied}) => {
+export const forbidHandedOverAgendaItems: DefineAbilities = ({forbid, tied}) => {
   const items = tied(hiddenItemsKey)
   if (items.length === 0) return
   forbid(['read', 'edit', 'hear'], 'AgendaItem', {id: {$in: items}})
@@ -87,7 +87,7 @@ export const handedOverItemAbilities: DefineAbilities = ({forbid, tied}) => {
  * Withdraws matters that were handed over to HR from pending proposals and agendas, including items carried over to a
  * later meeting.
  */
-export const handedOverAgendaListener: Listener = {
+export const agendaRemovalOnHandoverListener: Listener = {
   hears: [matterSubject, 'AgendaItem'],
   async listen(tx, events) {
     if (events.every(({type}) => type === 'damrongtham.matter.received')) return
@@ -95,9 +95,9 @@ export const handedOverAgendaListener: Listener = {
     const changedIds = new Set(events.map(({subjectId}) => subjectId))
     if (all.some(({id, matterId}) => changedIds.has(id) || changedIds.has(matterId))) await invalidateAllAbilities(tx)
     const items = all.filter(({state}) => state === 'waiting')
-    const ids = [...items, ...(await listHandedOverAgendaOffers(tx.db))].map(({matterId}) => matterId)
+    const ids = [...items, ...(await listTransferredMattersAwaitingAgenda(tx.db))].map(({matterId}) => matterId)
     for (const id of new Set(ids)) await withdrawMatterFromCommittees(tx, id)
-    for (const {matterId, secrecy} of all) if (secrecy === 'open') await restrictMatterAtCommittees(tx, matterId)
+    for (const {matterId, secrecy} of all) if (secrecy === 'open') await makeMatterAgendaItemsConfidential(tx, matterId)
     await tx.flush()
   },
 }

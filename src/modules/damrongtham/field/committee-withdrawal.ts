@@ -26,7 +26,7 @@ export async function withdrawMatterFromCommittees(tx: Tx, id: string, subjects 
  * Marks a matter's committee items as confidential, and excludes the people whom the matter concerns from their
  * discussion.
  */
-export async function restrictMatterAtCommittees(
+export async function makeMatterAgendaItemsConfidential(
   tx: Tx,
   id: string,
   concerned: readonly AffectedPerson[] = [],

@@ -6,15 +6,15 @@ import {type Day, formatDay} from '#thai'
 import {
   type Ctx,
   correctionForm,
+  createChildEntryLoader,
   fact,
-  loadEntry,
   type Routes,
   type ShownForm,
   translatorFor,
   withdrawalForm,
 } from '#web'
 import {buildFieldError} from '#web/fields'
-import {correctionPage, matterForms} from '../desk/matter-form.ts'
+import {buildCorrectionFormLabels, matterForms} from '../desk/matter-form.ts'
 import {requireMatter} from '../matter/load.ts'
 import {formatMatterLocation} from '../matter/matter.page.ts'
 import {isMatterOpen, matterNumber, matterPath} from '../matter/matter.ts'
@@ -34,7 +34,7 @@ import {type VisitTable, visitPath, visitSubject} from './visit.ts'
 
 export function visitRoutes(router: Routes, deps: Deps): void {
   const form = matterForms(router, deps, 'siteVisit')
-  const load = loadEntry(deps, (ctx) => requireMatter(ctx, deps, 'edit'), listSiteVisits, 'visit')
+  const load = createChildEntryLoader(deps, (ctx) => requireMatter(ctx, deps, 'edit'), listSiteVisits, 'visit')
   const shared = {
     fields: visitFields,
     view: 'damrongtham/field/form',
@@ -76,7 +76,7 @@ export function visitRoutes(router: Routes, deps: Deps): void {
     path: `${visitPath(':id', ':visit')}/withdrawal`,
     load,
     ...withdrawalForm(deps, visitWithdrawal),
-    page: ({entry}, t) => correctionPage('withdraw', 'note', entry.place, t),
+    page: ({entry}, t) => buildCorrectionFormLabels('withdraw', 'note', entry.place, t),
   })
   router.get(`${visitPath(':id', ':visit')}/print`, async (ctx) => {
     const matter = await requireMatter(ctx, deps)

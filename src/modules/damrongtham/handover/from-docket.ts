@@ -6,14 +6,14 @@ import {extractDocketForCentre, listDocketUpdatesForCentre} from '#modules/integ
 import {findAccountActor} from '#services/accounts'
 import {attachUploads, readFilesAsUploads} from '#services/files'
 import type {Day} from '#thai'
-import {addMatterBars, barMentionedPeople} from '../concern/concern.actions.ts'
-import {buildPersonBar} from '../concern/concern.ts'
+import {barMentionedPeople, barPeopleFromMatter} from '../concern/concern.actions.ts'
+import {buildPersonAccessBar} from '../concern/concern.ts'
 import {addMatterNote, buildMatterSearchText, createMatter} from '../matter/matter.actions.ts'
 import {loadPetitioner, matters, petitioners} from '../matter/matter.store.ts'
 import {matterSubject, type ReplyChannel} from '../matter/matter.ts'
 import {encryptPetitionerIdentity} from '../matter/petitioner.ts'
 import type {MatterTable} from '../matter/tables.ts'
-import {thai} from '../notification/notification.ts'
+import {translateToThai} from '../notification/notification.ts'
 import {updateMatterTimelines} from '../report/timeline.store.ts'
 import {handovers, listDocketHandovers} from './handover.store.ts'
 import type {HandoverTable} from './handover.ts'
@@ -55,9 +55,11 @@ async function transferDocketToCentre(
   // The people barred from the new matter are listed under a placeholder instead of their names. Real names would tell
   // the centre's staff who is accused in the HR docket.
   const bars = readers.map((accountId) =>
-    buildPersonBar({accountId, officialId: null, name: thai('concern.fromDocket')}, 'docket'),
+    buildPersonAccessBar({accountId, officialId: null, name: translateToThai('concern.fromDocket')}, 'docket'),
   )
-  const {title, what} = isWithheld ? {title: thai('handover.came.title'), what: thai('handover.came.withheld')} : part
+  const {title, what} = isWithheld
+    ? {title: translateToThai('handover.came.title'), what: translateToThai('handover.came.withheld')}
+    : part
   let first: MatterTable | undefined
   for (const complainant of part.complainants.length > 0 ? part.complainants : [anonymousComplainant]) {
     const handover = docketHandovers.find(({complainantId}) => complainantId === complainant.id)
@@ -72,14 +74,14 @@ async function transferDocketToCentre(
     const changes = {title, what, searchText: buildMatterSearchText({title, what}), ...sender, ...state}
     await matters.change(tx, matter, changes, 'came-from-hr', {after: {cameOn: part.sentOn}})
     await updateMatterTimelines(tx, [matter.id], part.sentOn)
-    await addMatterBars(tx, matter, bars)
+    await barPeopleFromMatter(tx, matter, bars)
     await barMentionedPeople(tx, matter, `${title}\n${what}`)
     if (handover) await handovers.update(tx, handover, {cameOn: part.sentOn})
     else await handovers.insert(tx, {matterId: matter.id, docketId, cameOn: part.sentOn})
     first ??= matter
   }
   if (!first || isWithheld) return
-  const text = [thai('handover.came.note'), part.memorandum].filter(Boolean).join('\n')
+  const text = [translateToThai('handover.came.note'), part.memorandum].filter(Boolean).join('\n')
   await addMatterNote(tx, deps, first, {kind: 'note', onDay: part.sentOn, words: text})
   const owner = {subject: matterSubject, subjectId: first.id, unitId: first.unitId, sealWith: deps.keys}
   for await (const file of readFilesAsUploads({db: tx.db, keys: deps.keys}, part.files))
@@ -92,7 +94,7 @@ async function createMatterFromDocket(tx: Tx, deps: Deps, part: DocketExtract, t
   const arrival = {
     unitId,
     receivedOn: part.sentOn,
-    channel: thai('handover.came.channel'),
+    channel: translateToThai('handover.came.channel'),
     nature: 'complaint',
   } as const
   const unknown = {petitionerKind: 'unnamed', replyWay: 'none', mayShare: 0, urgent: 0} as const

@@ -4,10 +4,10 @@ import {complaintCategories, createDocketFromHandover, type HandedOverMatter, li
 import {filesOfRecord, filesOfRecords, readFilesAsUploads, removeFile} from '#services/files'
 import {type Day, formatDay} from '#thai'
 import {field, type VersionedInput} from '#web'
-import {isConfirmedBar} from '../concern/concern.actions.ts'
-import {listMatterBars} from '../concern/concern.store.ts'
+import {isConfirmedAccessExclusion} from '../concern/concern.actions.ts'
+import {listMatterAccessExclusions} from '../concern/concern.store.ts'
 import {findDispute} from '../consumer/consumer.store.ts'
-import {actDayField} from '../desk/matter-form.ts'
+import {matterActionDateField} from '../desk/matter-form.ts'
 import {listSiteVisits, siteVisits} from '../field/visit.store.ts'
 import {describeVisit} from '../field/visit.ts'
 import {eraseLetterContent, listLetterOwnerRecordIds, listSignedLetterOriginals} from '../letters/letters.store.ts'
@@ -23,7 +23,7 @@ import {
   listPetitionerNotifications,
   petitionerNotifications,
 } from '../notification/notification.store.ts'
-import {thai} from '../notification/notification.ts'
+import {translateToThai} from '../notification/notification.ts'
 import {listMatterFiles} from '../redaction/redaction.actions.ts'
 import {validateMatterActionDate} from '../report/timeline.store.ts'
 import {handovers} from './handover.store.ts'
@@ -37,7 +37,7 @@ export const handoverFields = {
     help: 'intake.help.named',
     optional: true,
   }),
-  handedOn: actDayField('matter.field.handedOn'),
+  handedOn: matterActionDateField('matter.field.handedOn'),
 }
 type HandoverInput = Omit<VersionedInput<typeof handoverFields>, 'handedOn'> & {handedOn?: Day | null}
 
@@ -81,7 +81,7 @@ export async function handOverMatter(
     const problems = await validateMatterActionDate(tx, row, 'handedOn', handedOn)
     if (problems.length > 0) throw invalid(problems)
   }
-  const bars = (await listMatterBars(tx.db, id)).filter(isConfirmedBar)
+  const bars = (await listMatterAccessExclusions(tx.db, id)).filter(isConfirmedAccessExclusion)
   const people = bars.filter(({accountId, officialId}) => (accountId ?? officialId) !== null)
   const {docketId, complainantIds} = await createDocketFromHandover(tx, deps, {
     ...input,
@@ -128,8 +128,8 @@ async function loadHandoverContent({db}: Tx, {keys}: Deps, row: MatterTable) {
     noted: written
       .filter(({kind}) => kind !== 'added')
       .map(({kind, onDay, words: text}) => {
-        const values = {kind: thai(`matter.kind.${kind}`), day: formatDay(onDay, 'th', 'short')}
-        return `${thai('handover.noted', values)}\n${text}`
+        const values = {kind: translateToThai(`matter.kind.${kind}`), day: formatDay(onDay, 'th', 'short')}
+        return `${translateToThai('handover.noted', values)}\n${text}`
       })
       .concat((await listSiteVisits(db, row.id)).map(describeVisit), await collectRelatedTexts(db, row.id)),
     identity: identity && {...identity, nationalId: null},
@@ -150,10 +150,12 @@ async function collectRelatedTexts(db: Reader, id: string): Promise<string[]> {
   for (const link of await listMatterReferrals(db, id))
     for (const {kind, onDay, words: text} of (await listReferralEntries(db, [link.id])).reverse())
       if (['progress', 'answer', 'not-ours'].includes(kind))
-        texts.push(`${link.agencyName} · ${thai(`link.kind.${kind}`)} · ${formatDay(onDay, 'th', 'short')}\n${text}`)
+        texts.push(
+          `${link.agencyName} · ${translateToThai(`link.kind.${kind}`)} · ${formatDay(onDay, 'th', 'short')}\n${text}`,
+        )
   const dispute = await findDispute(db, id)
   const sheet = (['firmName', 'goods', 'damage', 'wish', 'evidence'] as const).flatMap((name) =>
-    dispute?.[name] ? `${thai(`consumer.field.${name}`)}: ${dispute[name]}` : [],
+    dispute?.[name] ? `${translateToThai(`consumer.field.${name}`)}: ${dispute[name]}` : [],
   )
   return [...texts, ...(dispute ? [sheet.join('\n')] : [])]
 }

@@ -3,10 +3,10 @@ import {notFound} from '#lib'
 import {showDocument} from '#services/documents'
 import {formatDay} from '#thai'
 import {type Ctx, type Routes, show, translatorFor} from '#web'
-import {listMatterBars} from '../concern/concern.store.ts'
+import {listMatterAccessExclusions} from '../concern/concern.store.ts'
 import {hasUnparsedField, matterForms, prefixIntroWithMatterTitle} from '../desk/matter-form.ts'
 import {matterCrumbs, matterNumber, matterPath, matterStateBadge, matterSubject} from '../matter/matter.ts'
-import {thai} from '../notification/notification.ts'
+import {translateToThai} from '../notification/notification.ts'
 import {validateMatterActionDate} from '../report/timeline.store.ts'
 import {handOverMatter, handoverFields} from './handover.actions.ts'
 import {findHandedOverMatter} from './handover.store.ts'
@@ -17,7 +17,7 @@ export function handoverRoutes(router: Routes, deps: Deps): void {
   form('handover', {
     path: handoverPath(':id'),
     fields: handoverFields,
-    values: async ({id}) => ({named: (await listMatterBars(deps.db, id)).flatMap(({post}) => post ?? [])}),
+    values: async ({id}) => ({named: (await listMatterAccessExclusions(deps.db, id)).flatMap(({post}) => post ?? [])}),
     version: ({version}) => version,
     page: (matter, t) => ({...prefixIntroWithMatterTitle('handover')(matter, t), grave: true}),
     check: (input, matter) =>
@@ -68,7 +68,7 @@ async function showHandoverRecord(ctx: Ctx, deps: Deps): Promise<void> {
   const matter = await findForCentreStaff(ctx, deps)
   if (!matter?.handedOn) throw notFound()
   await showDocument(ctx, deps, 'damrongtham/handover/print', {
-    title: thai('handover.record'),
+    title: translateToThai('handover.record'),
     crumbs: [],
     back: matterPath(matter.id),
     number: matterNumber(matter),

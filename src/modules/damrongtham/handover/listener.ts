@@ -3,7 +3,7 @@ import {docketSubject} from '#modules/integrity'
 import {destroyHandedOverMatters} from '../disposal/matters.store.ts'
 import {syncMattersFromDockets} from './from-docket.ts'
 
-export const docketListener = (deps: Deps): Listener => ({
+export const createDocketToMatterListener = (deps: Deps): Listener => ({
   hears: [docketSubject],
   async listen(tx, events) {
     const idsOf = (types: RegExp) => [

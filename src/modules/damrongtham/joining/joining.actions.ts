@@ -5,9 +5,9 @@ import {conflict, invalid, invalidField, type Keys, type Problem, pluckIds} from
 import {lockProvince} from '#modules/personnel'
 import {cleanText, type Day} from '#thai'
 import {buildFieldError} from '#web/fields'
-import {addMatterBars} from '../concern/concern.actions.ts'
-import {listMatterBars} from '../concern/concern.store.ts'
-import {disputeIds} from '../consumer/consumer.store.ts'
+import {barPeopleFromMatter} from '../concern/concern.actions.ts'
+import {listMatterAccessExclusions} from '../concern/concern.store.ts'
+import {selectExistingDisputeIds} from '../consumer/consumer.store.ts'
 import {listMatterReferrals, serviceLinks} from '../link/link.store.ts'
 import {isDraftReferral} from '../link/link.ts'
 import {refreshMatterState} from '../link/lock.ts'
@@ -70,7 +70,7 @@ async function resolveMattersToJoin(
       ? [buildFieldError('numbers', `desk.problem.${key}`, {number: wrong.join(', ').slice(0, 300)})]
       : []
   // A consumer dispute cannot be joined, because its own deadlines would silently stop being tracked.
-  const disputes = new Set((await disputeIds(db, pluckIds(fresh)).execute()).map(({id}) => id))
+  const disputes = new Set((await selectExistingDisputeIds(db, pluckIds(fresh)).execute()).map(({id}) => id))
   const problems = [
     ...numberProblems(
       'noSuchNumber',
@@ -142,7 +142,8 @@ export async function detachJoinedMatter(
   const wasSorted = notes.some(({kind}) => kind === 'sorted')
   // The separated matter keeps the notifications sent to its petitioner, which may describe the main matter. Copy the
   // group's access bars, so that people excluded from the main matter cannot read those notifications.
-  if (notes.some(({kind}) => kind === 'told')) await addMatterBars(tx, matter, await listMatterBars(tx.db, matter.id))
+  if (notes.some(({kind}) => kind === 'told'))
+    await barPeopleFromMatter(tx, matter, await listMatterAccessExclusions(tx.db, matter.id))
   await voidMatterResults(tx, matter.id)
   await matters.change(tx, matter, {state: wasSorted ? 'ours' : 'new', joinedToId: null}, 'parted', more)
 }
@@ -162,7 +163,7 @@ export async function reassignLeadingMatter(tx: Tx, keys: Keys, matter: MatterTa
   const newLead = await matters.locked(tx, newLeadId, null)
   // The group's new main matter inherits the referrals and notifications of the withdrawn matter, so the same people
   // must be barred from it.
-  await addMatterBars(tx, newLead, await listMatterBars(tx.db, matter.id))
+  await barPeopleFromMatter(tx, newLead, await listMatterAccessExclusions(tx.db, matter.id))
   const state = matter.state === 'new' ? 'new' : 'ours'
   const sorting = {topic: newLead.topic ?? matter.topic, urgent: Math.max(newLead.urgent, matter.urgent)}
   await matters.change(tx, newLead, {state, joinedToId: null, ...sorting}, 'took-lead')

@@ -3,13 +3,13 @@ import type {Deps} from '#core'
 import {pluckIds} from '#lib'
 import {type Ctx, field, type Routes} from '#web'
 import {
-  actDayField,
+  buildTitleAndButtonLabels,
   hasUnparsedField,
   idCheckboxesField,
+  matterActionDateField,
   matterForms,
   matterSubpath,
   reasonField,
-  titleAndButton,
 } from '../desk/matter-form.ts'
 import {createMatterSummariser} from '../list/list.page.ts'
 import {listMattersByBlindIndex} from '../list/list.store.ts'
@@ -29,7 +29,7 @@ export function matterJoiningRoutes(router: Routes, deps: Deps): void {
         {kind: 'text', help: true},
         z.unknown().transform((typed) => String(typed ?? '')),
       ),
-      joinedOn: actDayField('matter.field.joinedOn'),
+      joinedOn: matterActionDateField('matter.field.joinedOn'),
     },
     async widgets(matter, t, ctx) {
       const options = (await listJoinCandidates(ctx, deps, matter)).map(({id, label, note, isHis}) => ({
@@ -42,18 +42,18 @@ export function matterJoiningRoutes(router: Routes, deps: Deps): void {
     values: async (matter, ctx) => ({
       ids: pluckIds((await listJoinCandidates(ctx, deps, matter)).filter(({isHis, isSimilar}) => isHis && isSimilar)),
     }),
-    page: (_, t) => titleAndButton('desk.joining.title', t),
+    page: (_, t) => buildTitleAndButtonLabels('desk.joining.title', t),
     run: joinMatters,
     flash: 'desk.said.joined',
   })
   form('desk.parting', {
     path: matterSubpath(':id', 'parting'),
-    fields: {reason: reasonField, partedOn: actDayField('matter.field.partedOn')},
+    fields: {reason: reasonField, partedOn: matterActionDateField('matter.field.partedOn')},
     check: (input, matter) =>
       hasUnparsedField(input)
         ? validateMatterActionDate({db: deps.db, today: deps.clock.today()}, matter, 'partedOn', input.partedOn)
         : [],
-    page: (_, t) => titleAndButton('desk.parting.title', t),
+    page: (_, t) => buildTitleAndButtonLabels('desk.parting.title', t),
     run: (tx, {id}, {reason, partedOn}) => separateMatter(tx, id, reason, partedOn ?? tx.today),
     flash: 'desk.said.parted',
   })

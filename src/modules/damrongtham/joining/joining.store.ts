@@ -14,7 +14,7 @@ export const listVisibleMattersByIds = (db: Reader, ability: Ability, ids: reado
 /**
  * Lists the notes that petitioners added to the matters joined to this matter, each with the number of its own matter.
  */
-export async function listJoinedMatterAdditions(db: Reader, ability: Ability, id: string) {
+export async function listJoinedMatterPetitionerNotes(db: Reader, ability: Ability, id: string) {
   const rows = await db
     .selectFrom('matter')
     .innerJoin('matterNote', 'matterNote.matterId', 'matter.id')
@@ -49,7 +49,7 @@ export async function findLastMatterEventId(
  * Lists the IDs of matters that have other matters joined to them, and of matters whose petitioner is confidential or
  * anonymous.
  */
-export async function listMatterIdsToProtect(db: Reader): Promise<string[]> {
+export async function listPrivacySensitiveMatterIds(db: Reader): Promise<string[]> {
   const leads = db.selectFrom('matter').select('joinedToId').where('state', '=', 'joined')
   const rows = await db
     .selectFrom('matter')

@@ -21,7 +21,11 @@ export const listLetterWordings = (db: Reader, subjectIds: string[]) =>
  * Returns the ID of the newest wording of these kinds, whether saved for this letter or for its unit, or '' if there is
  * none.
  */
-export async function lastWordingId(db: Reader, kinds: string[], {id, unitId}: {id: string; unitId: string}) {
+export async function findLatestLetterWordingId(
+  db: Reader,
+  kinds: string[],
+  {id, unitId}: {id: string; unitId: string},
+) {
   const row = await db
     .selectFrom('documentWording')
     .select('id')

@@ -4,12 +4,12 @@ import type {Deps, Reader} from '#core'
 import {loadRuleDeadlines, requireDueDate} from '#modules/compliance'
 import {addDays, type Day} from '#thai'
 
-export const referralRules = {
+export const referralDeadlineRuleIds = {
   sending: 'interior/matter-sent-on',
   report: 'interior/agency-reports-in-15-days',
   reminder: 'interior/silent-agency-reminded',
 }
-const {report, reminder} = referralRules
+const {report, reminder} = referralDeadlineRuleIds
 
 const ruleParameters = {
   days: {rule: report, name: 'days'},

@@ -1,5 +1,5 @@
 import type {Reader, Translate} from '#core'
-import type {Consequence} from '#web'
+import type {LabelledDerivedValue} from '#web'
 import {buildDatePreviewRow} from '../matter/consequences.ts'
 import {matterStateBadge} from '../matter/matter.ts'
 import {matterById} from '../tell/tell.store.ts'
@@ -14,7 +14,7 @@ export async function describeReferralCorrectionEffects(
   id: string,
   isInside: boolean,
   t: Translate,
-): Promise<Consequence[]> {
+): Promise<LabelledDerivedValue[]> {
   const link = await referralById(db, id)
   if (!link) return []
   const own = [

@@ -10,14 +10,14 @@ import {savePictures} from '../field/pictures.ts'
 import {saveFormerTextAsNote} from '../matter/matter.actions.ts'
 import {isMatterOpen} from '../matter/matter.ts'
 import {isProtectedPetitioner} from '../matter/petitioner.ts'
-import {thai} from '../notification/notification.ts'
+import {translateToThai} from '../notification/notification.ts'
 import {validateNoPetitionerNamed} from '../petitioner/naming.ts'
 import {listJoinedPetitioners} from '../petitioner/petitioner.store.ts'
 import {loadReferralDeadlines} from './clock.ts'
 import {
   canRecordReferralEntry,
   getReferralEntryPermissions,
-  isRecordedForAgency,
+  isEnteredOnAgencyBehalf,
   isReferralEntryTypeName,
   referralEntryTypes,
   validateReferralEntry,
@@ -73,7 +73,7 @@ export async function recordReferralEntry(
   if (problems.length > 0) throw invalid(problems)
   if (right?.body && isSameRecipient(right.body, link)) throw invalidField('agencyId', 'link.problem.itself')
   const clock = await loadReferralDeadlines(deps, tx.db)
-  const onPaper = isRecordedForAgency(tx.ability, act, link)
+  const onPaper = isEnteredOnAgencyBehalf(tx.ability, act, link)
   const onDay = (onPaper || act.isDated || name === 'receipt' ? input.onDay : null) ?? tx.today
   const dueOn = name === 'more' ? (input.dueOn ?? clock.dueAfter(onDay)) : null
   const accountId = name === 'revealed' ? tx.actor.accountId : null
@@ -124,7 +124,7 @@ async function assertCanChangeEntry(
 }
 
 const describeEntry = ({agencyName}: ReferralTable, {kind, onDay: day, words: text}: ReferralEntryTable) =>
-  `${agencyName} · ${thai(`link.kind.${kind}`)} · ${thai('centreCorrection.day', {day})}\n${text ?? ''}`.trim()
+  `${agencyName} · ${translateToThai(`link.kind.${kind}`)} · ${translateToThai('centreCorrection.day', {day})}\n${text ?? ''}`.trim()
 
 async function removeEntry(tx: Tx, deps: Deps, {link, matter}: LockedLink, entry: ReferralEntryTable, reason?: string) {
   const files = await filesOfRecord(tx.db, referralEntrySubject, entry.id)

@@ -58,7 +58,7 @@ export const referralEntryTypeNames = Object.keys(referralEntryTypes) as Referra
 export const canRecordReferralEntry = (ability: Ability, {by}: ReferralEntryType, link: ReferralTable): boolean =>
   can(ability, by, referralSubject, link) || (by === 'answer' && can(ability, 'edit', referralSubject, link))
 
-export const isRecordedForAgency = (ability: Ability, {by}: ReferralEntryType, link: ReferralTable): boolean =>
+export const isEnteredOnAgencyBehalf = (ability: Ability, {by}: ReferralEntryType, link: ReferralTable): boolean =>
   by === 'answer' && can(ability, 'edit', referralSubject, link)
 
 export const isReferralEntryTypeName = (kind: string): kind is ReferralEntryTypeName => kind in referralEntryTypes

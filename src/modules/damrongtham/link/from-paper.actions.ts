@@ -6,11 +6,11 @@ import {readSetting} from '#services/settings'
 import type {Day} from '#thai'
 import {matterNumber} from '../matter/matter.ts'
 import type {MatterTable} from '../matter/tables.ts'
-import {thai} from '../notification/notification.ts'
+import {translateToThai} from '../notification/notification.ts'
 import {loadReferralDeadlines} from './clock.ts'
 import {describeReferralCorrectionEffects} from './consequences.ts'
 import {recomputeReferral} from './entry.actions.ts'
-import {isExemptFromOrders, loadAgencyHeadTitle} from './letter.ts'
+import {isExemptFromGovernorOrders, loadAgencyHeadTitle} from './letter.ts'
 import {listReferralEntries, referralById, serviceLinks} from './link.store.ts'
 import {referralSubject} from './link.ts'
 import {addReferralEntry, lockReferral, refreshMatterState} from './lock.ts'
@@ -34,7 +34,7 @@ export async function recordImportedReferral(
   const {agencyId, agencyName, sentOn, letter} = earlier
   const addressee = agencyId ? await loadAgencyHeadTitle(deps, tx.db, agencyId) : agencyName
   const exempt = Number(
-    isExemptFromOrders(await readSetting(tx.db, 'centre.askedOnly', tx.today), `${agencyName} ${addressee}`),
+    isExemptFromGovernorOrders(await readSetting(tx.db, 'centre.askedOnly', tx.today), `${agencyName} ${addressee}`),
   )
   const row = {
     ...earlier,
@@ -43,8 +43,8 @@ export async function recordImportedReferral(
     lastNewsOn: tx.today,
     ...{unitId, matterId, originId: matterId, readyOn: matter.receivedOn, addressee, exempt, asked: exempt},
     ...{past: 0, hidden: 0, reminders: 0},
-    title: thai('matter.title', {number: matterNumber(matter)}),
-    what: thai('openMatters.seeLetter'),
+    title: translateToThai('matter.title', {number: matterNumber(matter)}),
+    what: translateToThai('openMatters.seeLetter'),
     soFar: 'not-yet',
     informant: 'blank',
   } as const

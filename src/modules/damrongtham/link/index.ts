@@ -9,7 +9,7 @@ import {remindAgenciesNightly} from './remind.ts'
 import {reassignClosedAgencyReferrals, syncReferralsWithMatters} from './sync.ts'
 import {hasReadableReferral} from './tasks.store.ts'
 
-export {referralRecords} from './link.store.ts'
+export {referralRecordKinds} from './link.store.ts'
 export {referralPath, referralSubject} from './link.ts'
 export {referralRuleSubject} from './rule-subject.ts'
 export {overdueReferralsBriefing} from './tasks.ts'
@@ -25,7 +25,9 @@ export const referralApprovals = {
   [referralDocumentType]: async () => (await import('./letter.paper.ts')).referralApprovalKind,
 }
 
-export const referralDispatches = {[referralSubject]: async () => (await import('./letter.mail.ts')).referralMail}
+export const referralMailSourceLoaders = {
+  [referralSubject]: async () => (await import('./letter.mail.ts')).referralMail,
+}
 
 export const loadReferralLetterTemplate = async () => (await import('./letter.paper.ts')).referralLetterTemplate
 

@@ -14,7 +14,12 @@ import {validateNoPetitionerNamed} from '../petitioner/naming.ts'
 import {listJoinedPetitioners} from '../petitioner/petitioner.store.ts'
 import {listMatterFiles} from '../redaction/redaction.actions.ts'
 import {loadReferralDeadlines} from './clock.ts'
-import {isExemptFromOrders, listRecipientAgencies, loadAgencyHeadTitle, resolveReferralRecipient} from './letter.ts'
+import {
+  isExemptFromGovernorOrders,
+  listRecipientAgencies,
+  loadAgencyHeadTitle,
+  resolveReferralRecipient,
+} from './letter.ts'
 import type {ReferralLetterInput} from './link.fields.ts'
 import {listMatterReferrals, loadOriginMatter, nextReferralNumber, serviceLinks} from './link.store.ts'
 import {
@@ -96,7 +101,7 @@ async function buildLetterColumns(
   const isSame = was !== undefined && isSameRecipient(was, body)
   const typed = was && !isSame && input.addressee === was.addressee ? null : input.addressee
   const addressee = typed ?? (agency ? await loadAgencyHeadTitle(deps, tx.db, agency.id) : body.agencyName)
-  const exempt = isExemptFromOrders(
+  const exempt = isExemptFromGovernorOrders(
     await readSetting(tx.db, 'centre.askedOnly', tx.today),
     `${body.agencyName} ${addressee}`,
   )

@@ -5,7 +5,7 @@ import {can, translator} from '#core'
 import {type DispatchSource, listRecipientsByRole, type OutgoingDocument} from '#services/dispatch'
 import {findLastEditionNumber, loadIssuedEnclosure} from '#services/documents'
 import {filesOfRecord} from '#services/files'
-import {listMatterBars} from '../concern/concern.store.ts'
+import {listMatterAccessExclusions} from '../concern/concern.store.ts'
 import {findPetitionerMentions} from '../petitioner/naming.ts'
 import {listJoinedPetitioners} from '../petitioner/petitioner.store.ts'
 import {loadOriginMatter, serviceLinks} from './link.store.ts'
@@ -32,7 +32,7 @@ export const referralMail: DispatchSource = {
       edition: await findLastEditionNumber(db, referralDocumentType, id),
       unitId: link.unitId,
       back: referralPath(id),
-      secret: (await listMatterBars(db, link.matterId)).length > 0,
+      secret: (await listMatterAccessExclusions(db, link.matterId)).length > 0,
       over: !isReferralWithAgency(link) || (await hasRedactedReferralWording(db, id)),
       help: 'dispatch.help.link',
       recipients: async () =>

@@ -6,6 +6,7 @@ import {type Caller, type Deps, type Office, type Reader, translator} from '#cor
 import {orNotFound} from '#lib'
 import {
   type ApprovalKind,
+  type ApprovalRouteTemplate,
   findDelegatedLetterSignature,
   findOfficeHolderName,
   formatOfficePosition,
@@ -13,7 +14,6 @@ import {
   listRecordDecisions,
   loadOfficeNames,
   parseNamesAtSubmission,
-  type RouteTemplate,
 } from '#services/approvals'
 import {
   applyWording,
@@ -28,9 +28,9 @@ import {
   unarchivedDocumentsQuery,
 } from '#services/documents'
 import {bangkokDateTime, bangkokDay, type Day, formatDay} from '#thai'
-import {listMatterBars, listMatterParties} from '../concern/concern.store.ts'
+import {listMatterAccessExclusions, listMatterParties} from '../concern/concern.store.ts'
 import {listMatterScanReaders, requireMatterLetterEditor} from '../letters/authorship.ts'
-import {lastWordingId} from '../letters/letters.store.ts'
+import {findLatestLetterWordingId} from '../letters/letters.store.ts'
 import {matterNumber} from '../matter/matter.ts'
 import {loadReferralDeadlines} from './clock.ts'
 import {hasRevealedInformant, informantFieldNames, loadInformantDetails} from './informant.ts'
@@ -100,7 +100,7 @@ export async function requireReferralLetterEditor(
 }
 
 const letterWordingId = (db: Reader, link: ReferralTable) =>
-  lastWordingId(db, Object.values(referralWordingKinds), link)
+  findLatestLetterWordingId(db, Object.values(referralWordingKinds), link)
 
 async function buildLetterFrame(deps: Deps, db: Reader, link: ReferralTable, signature: string[]) {
   const names = await loadOfficeNames(deps, db, link.unitId)
@@ -271,7 +271,7 @@ const calculateDraftCode = (
     .slice(0, 12)
     .toUpperCase()
 
-const routeTo = (office: Office): RouteTemplate => ({
+const routeTo = (office: Office): ApprovalRouteTemplate => ({
   id: office,
   label: `role.${office}`,
   steps: [{office, kind: 'decision'}],
@@ -292,7 +292,7 @@ export const referralApprovalKind: ApprovalKind = {
     const link = await referralById(db, id)
     if (!link) return null
     const reference = matterNumber(await loadOriginMatter(db, link))
-    const isSecret = (await listMatterBars(db, link.matterId)).length > 0
+    const isSecret = (await listMatterAccessExclusions(db, link.matterId)).length > 0
     const letterWording = frozen ? frozen.letterWording : await letterWordingId(db, link)
     // An approval request that predates custom wordings keeps its original last sentence.
     const [secret, ordinary] = letterWording === undefined ? ['หนังสือ', 'หนังสือแทนผู้ว่าราชการจังหวัด'] : ['หนังสือลับ', 'หนังสือ']
@@ -317,12 +317,13 @@ export const referralApprovalKind: ApprovalKind = {
     const [last] = await listRecordDecisions(db, referralSubject, subjectId)
     if (!link || last?.id !== id || !parseNamesAtSubmission(last)?.draftCode) return []
     // Unless the request is open or approved, the letter may have been rewritten since it was submitted.
-    if (!['open', 'approved'].includes(last.state) || (await listMatterBars(db, link.matterId)).length > 0) return []
+    if (!['open', 'approved'].includes(last.state) || (await listMatterAccessExclusions(db, link.matterId)).length > 0)
+      return []
     return [{kind: 'text', text: `ร่างหนังสือดังกล่าวมีถึง${link.addressee} เรื่อง ${link.title}`}]
   },
   async toSign(db, id, signature, caller, deps) {
     const link = await serviceLinks.one(db, caller.ability, id)
-    if (!link || (await listMatterBars(db, link.matterId)).length > 0) return null
+    if (!link || (await listMatterAccessExclusions(db, link.matterId)).length > 0) return null
     const drawn = await drawLetter(deps, db, {...link, signature: JSON.stringify(signature)})
     const {model} = await applyWording(db, referralDocumentType, id, drawn)
     const informant = (await hasRevealedInformant(deps, caller, link)) ? await loadInformantDetails(deps, link) : {}

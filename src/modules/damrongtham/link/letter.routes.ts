@@ -30,7 +30,7 @@ import {
   referralPath,
   referralSubject,
 } from './link.ts'
-import {referralCrumbs, requireServiceLink} from './load.ts'
+import {referralCrumbs, requireReferralFromUrl} from './load.ts'
 import {resolveMatterSigner} from './signer.ts'
 import type {ReferralEntryTable, ReferralTable} from './tables.ts'
 
@@ -48,7 +48,7 @@ export function referralLetterRoutes(router: Routes, deps: Deps): void {
   })
   const ofMatter = async (ctx: Ctx) => ({origin: await requireMatter(ctx, deps, 'edit')})
   async function ofLink(ctx: Ctx) {
-    const link = await requireServiceLink(ctx, deps, 'edit')
+    const link = await requireReferralFromUrl(ctx, deps, 'edit')
     return {link, origin: await loadOriginMatter(db, link)}
   }
   const paths = {

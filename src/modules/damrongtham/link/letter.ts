@@ -47,5 +47,5 @@ export function resolveReferralRecipient(
  * Whether the named body is exempt from the governor's orders. Each line of `kinds` describes one type of body by
  * comma-separated keywords that occur in its name.
  */
-export const isExemptFromOrders = (kinds: readonly string[], name: string): boolean =>
+export const isExemptFromGovernorOrders = (kinds: readonly string[], name: string): boolean =>
   kinds.flatMap((line) => line.split(',')).some((word) => word.trim() !== '' && name.includes(word.trim()))

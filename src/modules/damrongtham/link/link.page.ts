@@ -8,7 +8,7 @@ import type {MatterTable} from '../matter/tables.ts'
 import {
   canRecordReferralEntry,
   getReferralEntryPermissions,
-  isRecordedForAgency,
+  isEnteredOnAgencyBehalf,
   referralEntryTypeNames,
   referralEntryTypes,
 } from './entry.ts'
@@ -74,7 +74,7 @@ export function listReferralActions(
           referralEntryTypes[name].when(link, origin),
       )
       .map((name) => {
-        const onPaper = isRecordedForAgency(ability, referralEntryTypes[name], link)
+        const onPaper = isEnteredOnAgencyBehalf(ability, referralEntryTypes[name], link)
         const label = t(`link.act.${name}.${onPaper ? 'paper' : 'label'}`)
         return {name, label, href: `${referralPath(link.id)}/${name}`, next: !onPaper && awaited.includes(name)}
       }),

@@ -7,7 +7,7 @@ import {
   listRecordDecisions,
   requestDocumentName,
 } from '#services/approvals'
-import {wordingPath} from '#services/documents'
+import {editDocumentWordingPath} from '#services/documents'
 import {listFileViews, listFileViewsByRecord} from '#services/files'
 import {loadTimeline} from '#services/history'
 import {listRoutes} from '#services/lists'
@@ -27,7 +27,7 @@ import {
 } from '#web'
 import {buildFieldError} from '#web/fields'
 import {boundedActionDateField, boundedPlannedDateField, optionalBoundedActionDateField} from '../counter/step.ts'
-import {correctionPage, hasUnparsedField, titleAndButton} from '../desk/matter-form.ts'
+import {buildCorrectionFormLabels, buildTitleAndButtonLabels, hasUnparsedField} from '../desk/matter-form.ts'
 import {buildPictureRemovalOptions, validatePictures} from '../field/pictures.ts'
 import {loadPetitioner, matters} from '../matter/matter.store.ts'
 import {matterNumber, matterPath} from '../matter/matter.ts'
@@ -45,7 +45,7 @@ import {
 import {
   canRecordReferralEntry,
   getReferralEntryPermissions,
-  isRecordedForAgency,
+  isEnteredOnAgencyBehalf,
   isReferralEntryTypeName,
   referralEntryTypeNames,
   referralEntryTypes,
@@ -75,7 +75,7 @@ import {
   serviceLinksPath,
 } from './link.ts'
 import {loadReferralListPage} from './list.routes.ts'
-import {referralCrumbs, requireServiceLink} from './load.ts'
+import {referralCrumbs, requireReferralFromUrl} from './load.ts'
 import {discloseInformantToAgency, showReferralLetter, showReferralReminder} from './print.routes.ts'
 import {referralRemarksPolicy} from './remarks.ts'
 import {findPendingReferralApproval} from './signer.ts'
@@ -83,7 +83,7 @@ import type {ReferralTable} from './tables.ts'
 
 async function requireChangeableEntry(ctx: Ctx, deps: Deps, action: 'correct' | 'withdraw') {
   const {ability} = ctx.state.caller
-  const link = await requireServiceLink(ctx, deps)
+  const link = await requireReferralFromUrl(ctx, deps)
   const all = await listReferralEntries(deps.db, [link.id])
   const entry = orNotFound(all.find(({id}) => id === ctx.params.entry))
   if (!getReferralEntryPermissions(ability, link, entry, all)[action]) throw forbidden()
@@ -96,7 +96,7 @@ type LoadedEntry = Awaited<ReturnType<typeof requireChangeableEntry>>
 function correctionRoutes(router: Routes, deps: Deps): void {
   formGroup(router, deps, {messages: 'link', above: referralCrumbs})('signedDay', {
     path: `${referralPath(':id')}/signed-day`,
-    load: (ctx: Ctx) => requireServiceLink(ctx, deps, 'edit'),
+    load: (ctx: Ctx) => requireReferralFromUrl(ctx, deps, 'edit'),
     ...correctionForm(deps, referralSignatureDateCorrection),
     fields: {signedOn: field.date(), reason: correctionReason},
     values: ({sentOn}) => ({signedOn: sentOn}),
@@ -110,7 +110,12 @@ function correctionRoutes(router: Routes, deps: Deps): void {
   const shared = (action: 'correct' | 'withdraw') => ({
     load: (ctx: Ctx) => requireChangeableEntry(ctx, deps, action),
     page: ({entry: {kind, onDay: day}}: LoadedEntry, t: Translate) =>
-      correctionPage(action, `${action}Entry`, `${t(`link.kind.${kind}`)} ${t('centreCorrection.day', {day})}`, t),
+      buildCorrectionFormLabels(
+        action,
+        `${action}Entry`,
+        `${t(`link.kind.${kind}`)} ${t('centreCorrection.day', {day})}`,
+        t,
+      ),
     follows: (db: Reader, {id, isInside}: LoadedEntry, t: Translate) =>
       describeReferralCorrectionEffects(db, id, isInside, t),
   })
@@ -158,9 +163,9 @@ function entryRoutes(router: Routes, deps: Deps): void {
   for (const name of referralEntryTypeNames) {
     const act = referralEntryTypes[name]
     async function load(ctx: Ctx) {
-      const link = await requireServiceLink(ctx, deps)
+      const link = await requireReferralFromUrl(ctx, deps)
       if (!canRecordReferralEntry(ctx.state.caller.ability, act, link)) throw forbidden()
-      return {...link, onPaper: isRecordedForAgency(ctx.state.caller.ability, act, link)}
+      return {...link, onPaper: isEnteredOnAgencyBehalf(ctx.state.caller.ability, act, link)}
     }
     form(name, {
       path: `${referralPath(':id')}/${name}`,
@@ -194,7 +199,7 @@ function entryRoutes(router: Routes, deps: Deps): void {
         const answer = isCheck && (await listReferralEntries(db, [id])).find(({kind}) => kind === 'answer')
         const checked = answer ? ` · ${t('link.form.answered', {agency, words: answer.words ?? ''})}` : ''
         return {
-          ...titleAndButton(`link.act.${name}.${onPaper ? 'paper' : 'label'}`, t),
+          ...buildTitleAndButtonLabels(`link.act.${name}.${onPaper ? 'paper' : 'label'}`, t),
           lead: `${title} · ${lead}${checked}`,
         }
       },
@@ -210,7 +215,7 @@ function entryRoutes(router: Routes, deps: Deps): void {
   }
 }
 
-export function serviceLinkRoutes(router: Routes, deps: Deps): void {
+export function matterReferralRoutes(router: Routes, deps: Deps): void {
   const one = referralPath(':id')
   listRoutes(router, deps, {
     path: serviceLinksPath,
@@ -226,7 +231,7 @@ export function serviceLinkRoutes(router: Routes, deps: Deps): void {
 }
 
 async function showLink(ctx: Ctx, deps: Deps): Promise<void> {
-  const link = await requireServiceLink(ctx, deps)
+  const link = await requireReferralFromUrl(ctx, deps)
   const {caller, lang} = ctx.state
   const t = translatorFor(ctx)
   const {db} = deps
@@ -300,7 +305,7 @@ async function showLink(ctx: Ctx, deps: Deps): Promise<void> {
 
 /** Links to the wording editor: for a draft's letter and memorandum, or for the next reminder. */
 function wordingLinks({id, state}: ReferralTable, t: Translate) {
-  const link = (name: string, label: string) => ({name, label, href: wordingPath(name, id), next: false})
+  const link = (name: string, label: string) => ({name, label, href: editDocumentWordingPath(name, id), next: false})
   if (state === 'sent') return [link(referralReminderTemplate.name, t('link.way.reminder-wording'))]
   if (state !== 'returned') return []
   return [

@@ -103,7 +103,7 @@ export const referralEntries = withEvents('linkEntry', {
 const selectVisibleLinks = (db: Reader, ability: Ability) =>
   db.selectFrom('link').where(visible(ability, 'open', referralSubject, 'link'))
 
-export const referralRecords: Record<string, RecordKind> = {
+export const referralRecordKinds: Record<string, RecordKind> = {
   ...serviceLinks.record,
   [referralEnclosureSubject]: {
     label: 'link.field.enclosedFiles',

@@ -8,7 +8,7 @@ import type {ReferralTable} from './tables.ts'
  * Loads the referral whose ID is in the URL, and checks the user's permission for `action`.
  * @throws Refusal not-found; forbidden
  */
-export async function requireServiceLink(
+export async function requireReferralFromUrl(
   ctx: Ctx,
   {db}: Deps,
   action: Action<'Link'> = 'open',

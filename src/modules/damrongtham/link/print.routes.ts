@@ -32,7 +32,7 @@ import {
   referralPlaceholderValues,
   referralSubject,
 } from './link.ts'
-import {requireServiceLink} from './load.ts'
+import {requireReferralFromUrl} from './load.ts'
 import {hasRedactedReferralWording} from './redaction.ts'
 import type {ReferralTable} from './tables.ts'
 
@@ -57,7 +57,7 @@ export async function discloseInformantToAgency(
 }
 
 export async function showReferralLetter(ctx: Ctx, deps: Deps): Promise<void> {
-  const link = await requireServiceLink(ctx, deps)
+  const link = await requireReferralFromUrl(ctx, deps)
   if (isImportedReferral(link)) throw notFound()
   const isRevealed = await hasRevealedInformant(deps, ctx.state.caller, link)
   const may = isRevealed || (await discloseInformantToAgency(ctx, deps, link, await loadOriginMatter(deps.db, link)))
@@ -89,7 +89,7 @@ async function restrictedScanNotes(ctx: Ctx, deps: Deps, link: ReferralTable): P
 }
 
 export async function showReferralReminder(ctx: Ctx, deps: Deps): Promise<void> {
-  const link = await requireServiceLink(ctx, deps)
+  const link = await requireReferralFromUrl(ctx, deps)
   const fill = referralPlaceholderValues(link)
   if (
     ctx.params.nth === 'next' &&

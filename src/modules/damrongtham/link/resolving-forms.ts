@@ -1,8 +1,13 @@
 // Finds the form on which a user can fix a referral's breach of a compliance rule. Each function returns null if no
 // form applies.
 import type {FormToFixBreach, FormToFixBreachContext, RuleSubject} from '#core/rules'
-import {findPaperApprovalStep, findSignatureForm, listDecisionSteps, listRecordDecisions} from '#services/approvals'
-import {loadReferralDeadlines, referralRules} from './clock.ts'
+import {
+  findPaperApprovalStep,
+  findPendingSignatureForm,
+  listDecisionSteps,
+  listRecordDecisions,
+} from '#services/approvals'
+import {loadReferralDeadlines, referralDeadlineRuleIds} from './clock.ts'
 import {listReferralEntries, referralById} from './link.store.ts'
 import {isReferralWithAgency, referralEntryPath, referralPath, referralSubject} from './link.ts'
 import {listReferralWaitingPeriods, listRequiredReminders} from './occurrences.ts'
@@ -14,7 +19,7 @@ type FormFinder = (link: ReferralTable, context: FormToFixBreachContext) => Prom
 const findSendingForm: FormFinder = async ({id, state}, context) => {
   const {db} = context.deps
   if (state === 'returned') return `${referralPath(id)}/correct`
-  if (state === 'proposed') return findSignatureForm(referralSubject, id, context)
+  if (state === 'proposed') return findPendingSignatureForm(referralSubject, id, context)
   const [request] = await listRecordDecisions(db, referralSubject, id)
   if (request?.state !== 'approved' || !(await listDecisionSteps(db, request.id)).at(-1)?.onPaper) return null
   const href = `${referralPath(id)}/signed-day`
@@ -42,9 +47,9 @@ const findReminderForm: FormFinder = async (link, {deps, occurrence, isPast}) =>
 }
 
 const finders = {
-  [referralRules.sending]: findSendingForm,
-  [referralRules.report]: findAnswerForm,
-  [referralRules.reminder]: findReminderForm,
+  [referralDeadlineRuleIds.sending]: findSendingForm,
+  [referralDeadlineRuleIds.report]: findAnswerForm,
+  [referralDeadlineRuleIds.reminder]: findReminderForm,
 }
 
 export const findFormToFixReferralBreach: RuleSubject['mend'] = async (id, _fact, context) => {

@@ -1,5 +1,5 @@
 // Loads referrals, with the dates of their entries, for the compliance rules.
-import {type Reader, type RecordBatch, readBatch, readInBatches} from '#core'
+import {type Reader, type RecordBatchSelector, readBatch, readInBatches} from '#core'
 import {pluckIds} from '#lib'
 import {referralSubject} from './link.ts'
 
@@ -39,7 +39,7 @@ const datedEntries = (db: Reader) =>
     )
     .orderBy('id')
 
-export async function loadReferralsForRuleCheck(db: Reader, which: RecordBatch) {
+export async function loadReferralsForRuleCheck(db: Reader, which: RecordBatchSelector) {
   if ('ids' in which && which.ids.length === 0) return []
   const links = await readBatch(selectLinksToEvaluate(db), 'link.id', which)
   const entries = await readInBatches(pluckIds(links), (ids) => datedEntries(db).where('linkId', 'in', ids))

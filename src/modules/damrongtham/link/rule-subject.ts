@@ -1,7 +1,7 @@
 import {can} from '#core'
 import {type RuleSubject, recurringDutyDateFields, type Subject} from '#core/rules'
 import {addDays, type Day} from '#thai'
-import {loadReferralDeadlines, referralRules} from './clock.ts'
+import {loadReferralDeadlines, referralDeadlineRuleIds} from './clock.ts'
 import {referralSubject} from './link.ts'
 import {listMissedAnswerDeadlines, listReferralWaitingPeriods, listRequiredReminders} from './occurrences.ts'
 import {findFormToFixReferralBreach} from './resolving-forms.ts'
@@ -77,7 +77,7 @@ export const referralRuleSubject: RuleSubject = {
         id: link.id,
         label: [link.letter, link.agencyName].filter(Boolean).join(' ').slice(0, 240),
         unitId: link.unitId,
-        owedBy: {unitId: link.agencyId, rules: [referralRules.report]},
+        owedBy: {unitId: link.agencyId, rules: [referralDeadlineRuleIds.report]},
         facts: {
           matterReceivedOn: link.readyOn,
           sentOn: link.sentOn,
@@ -90,8 +90,8 @@ export const referralRuleSubject: RuleSubject = {
           worded: link.asked === 1 ? 'request' : 'order',
         },
         occurrences: {
-          [referralRules.report]: listMissedAnswerDeadlines(link, silences, clock, today),
-          [referralRules.reminder]: listRequiredReminders(silences, clock, today),
+          [referralDeadlineRuleIds.report]: listMissedAnswerDeadlines(link, silences, clock, today),
+          [referralDeadlineRuleIds.reminder]: listRequiredReminders(silences, clock, today),
         },
       }
     })

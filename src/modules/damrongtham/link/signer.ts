@@ -10,8 +10,8 @@ import {
   loadOfficeNames,
 } from '#services/approvals'
 import type {Day} from '#thai'
-import {listMatterBars, listMatterRoleHolders} from '../concern/concern.store.ts'
-import {barAppliesTo, filterUnbarredHolders} from '../concern/concern.ts'
+import {listMatterAccessExclusions, listMatterRoleHolders} from '../concern/concern.store.ts'
+import {filterUnbarredHolders, isRoleHolderBarredBy} from '../concern/concern.ts'
 import {referralSignerPositions, referralSubject} from './link.ts'
 
 /**
@@ -19,7 +19,7 @@ import {referralSignerPositions, referralSubject} from './link.ts'
  * every possible signer.
  */
 export async function resolveMatterSigner(db: Reader, matterId: string, day: Day) {
-  const bars = await listMatterBars(db, matterId)
+  const bars = await listMatterAccessExclusions(db, matterId)
   const holders = bars.length > 0 ? await listMatterRoleHolders(db, day) : []
   const free = filterUnbarredHolders(holders, bars)
   const isConcerned = (office: string) =>
@@ -43,7 +43,8 @@ export async function resolveMatterSigner(db: Reader, matterId: string, day: Day
       agencyId !== null &&
       bars.some(
         (bar) =>
-          bar.agencyId === agencyId || heads.some((head) => head.scopeId === agencyId && barAppliesTo(bar, head)),
+          bar.agencyId === agencyId ||
+          heads.some((head) => head.scopeId === agencyId && isRoleHolderBarredBy(bar, head)),
       ),
   }
 }

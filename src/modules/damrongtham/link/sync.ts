@@ -67,7 +67,7 @@ async function moveLinkToMatter(tx: Tx, link: ReferralTable, matterId: string): 
  * Updates a matter's referrals after its receipt date or number is corrected. The sending deadline runs from the new
  * date, and letters awaiting signature are recalled because they show the old values.
  */
-export async function syncReferralsWithReceipt(
+export async function syncReferralsAfterReceiptCorrection(
   tx: Tx,
   before: MatterTable,
   receivedOn: Day,

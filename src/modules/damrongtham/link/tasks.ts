@@ -1,5 +1,5 @@
 import {canSome, type Module} from '#core'
-import {buildOverdueByAgency} from '#services/briefing'
+import {buildOverdueByAgencyBriefing} from '#services/briefing'
 import {buildSummaryTask, loadTaskItems, maxTaskItems, type ReadTasks, type Task, type TaskTone} from '#services/tasks'
 import {countOverdueReferralsByAgency, loadReferralApprovalOutcomes, type ReferralListFilter} from './link.store.ts'
 import {isReferralOverdue, referralPath, referralSubject, serviceLinksPath} from './link.ts'
@@ -77,5 +77,5 @@ export const overdueReferralsBriefing: NonNullable<Module['briefing']> = async (
     count: Number(late),
     href,
   }))
-  return [buildOverdueByAgency('monday.list.links', href, late)]
+  return [buildOverdueByAgencyBriefing('monday.list.links', href, late)]
 }

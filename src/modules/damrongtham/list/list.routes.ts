@@ -6,7 +6,7 @@ import {cleanText, fiscalYearOf} from '#thai'
 import {type Ctx, field, formGroup, parseQueryParams, type Routes, show, translatorFor} from '#web'
 import {centreTabs} from '../desk/tabs.ts'
 import {newMatterPath} from '../entry/entry.ts'
-import {loadCentreLists} from '../lists.ts'
+import {loadCentreOptionLists} from '../lists.ts'
 import {matterSubject, mattersPath} from '../matter/matter.ts'
 import {mattersPage} from './list.page.ts'
 import {matterListSource} from './list.source.ts'
@@ -46,7 +46,7 @@ async function loadList(ctx: Ctx, deps: Deps, person: string | null) {
     person === null
       ? (list.rows ?? listMattersOnPage(deps.db, caller.ability, params))
       : searchMattersByPetitioner(deps, caller, {name: person, phone: person}, maxPetitionerMatches),
-    loadCentreLists(deps.db, today),
+    loadCentreOptionLists(deps.db, today),
   ])
   const page = {
     ...mattersPage({asked: params, rows, person, lists, thisYear: fiscalYearOf(today)}, t),

@@ -1,6 +1,6 @@
 // Searches for earlier matters from the same petitioner, and for similar matters.
 import {type Ability, type Caller, type Deps, type Reader, recordReadAccess} from '#core'
-import {buildNormalisedSearchText, createSimilarityTest} from '#thai'
+import {buildNormalisedSearchText, createSimilarTextMatcher} from '#thai'
 import {matters} from '../matter/matter.store.ts'
 import {buildPetitionerIndexes, type PetitionerIdentity} from '../matter/petitioner.ts'
 import type {MatterTable} from '../matter/tables.ts'
@@ -49,8 +49,8 @@ export async function findSimilarMatters(
   const isPlaced = Boolean(text.topic && text.subdistrict)
   if (parts.length === 0 && !isPlaced) return []
   const latest = await listRecentDistrictMatters(db, ability, text.district)
-  const likeTitle = createSimilarityTest(text.title)
-  const likeWhat = createSimilarityTest(text.what)
+  const likeTitle = createSimilarTextMatcher(text.title)
+  const likeWhat = createSimilarTextMatcher(text.what)
   const byText = latest.filter(({title, what}) => {
     const whole = `${title}${what}`.replace(/\s+/g, '').toLowerCase()
     return parts.some((part) => whole.includes(part)) || (text.title !== '' && likeTitle(title)) || likeWhat(what)

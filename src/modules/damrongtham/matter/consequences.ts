@@ -1,12 +1,12 @@
 // The derived values of a matter that correction forms preview before saving.
 import type {Deps, Reader, Translate} from '#core'
 import type {Day} from '#thai'
-import type {Consequence} from '#web'
+import type {LabelledDerivedValue} from '#web'
 import {loadAnswerDeadlineCalculator} from '../notification/deadline.ts'
 import {matterById} from '../tell/tell.store.ts'
 import {matterNumber, matterStateBadge} from './matter.ts'
 
-export const buildDatePreviewRow = (label: string, day: Day | null, t: Translate): Consequence => ({
+export const buildDatePreviewRow = (label: string, day: Day | null, t: Translate): LabelledDerivedValue => ({
   label: t(label),
   value: day && t('centreCorrection.day', {day}),
 })
@@ -16,7 +16,7 @@ export async function describeMatterCorrectionEffects(
   db: Reader,
   id: string,
   t: Translate,
-): Promise<Consequence[]> {
+): Promise<LabelledDerivedValue[]> {
   const matter = await matterById(db, id)
   return [
     {label: t('matter.field.number'), value: matterNumber(matter)},

@@ -12,8 +12,8 @@ import {
 import {hashReceiptCode, newReceiptCode} from '#services/portal'
 import {buildNormalisedSearchText, fiscalYearOf} from '#thai'
 import type {Upload} from '#web'
-import {addMatterBars, barMentionedPeople} from '../concern/concern.actions.ts'
-import type {MatterBar} from '../concern/concern.ts'
+import {barMentionedPeople, barPeopleFromMatter} from '../concern/concern.actions.ts'
+import type {MatterAccessBar} from '../concern/concern.ts'
 import {matterNotes, matters, nextMatterNumber, petitioners} from './matter.store.ts'
 import {matterNoteSubject, matterSubject} from './matter.ts'
 import {
@@ -49,7 +49,7 @@ export async function createMatter(
     identity?: PetitionerIdentity | null
     uploads?: readonly Upload[]
     code?: string
-    concerns?: MatterBar[] | null
+    concerns?: MatterAccessBar[] | null
   } = {},
 ): Promise<{matter: MatterTable; code: string}> {
   const {unitId} = entry
@@ -69,7 +69,7 @@ export async function createMatter(
     },
     'received',
   )
-  if (concerns) await addMatterBars(tx, {id, unitId}, concerns)
+  if (concerns) await barPeopleFromMatter(tx, {id, unitId}, concerns)
   else await barMentionedPeople(tx, {id, unitId}, `${entry.title}\n${entry.what}`)
   await petitioners.insert(tx, {
     matterId: id,

@@ -3,14 +3,14 @@ import {showDestroyedRecord} from '#services/disposal'
 import {listFileViews, listFileViewsByRecord} from '#services/files'
 import {loadTimeline, toHistoryViewModel} from '#services/history'
 import {type Ctx, loadRecordPanels, type Routes, show, translatorFor} from '#web'
-import {concernSection} from '../concern/concern.routes.ts'
+import {matterAccessBarsSection} from '../concern/concern.routes.ts'
 import {consumerSection} from '../consumer/consumer.page.ts'
-import {petitionerSection, relatedSection} from '../desk/desk.sections.ts'
+import {petitionerSection, relatedMattersSection} from '../desk/desk.sections.ts'
 import {visitSection} from '../field/visit.routes.ts'
 import {showHandedOverMatter} from '../handover/handover.routes.ts'
-import {listJoinedMatterAdditions} from '../joining/joining.store.ts'
+import {listJoinedMatterPetitionerNotes} from '../joining/joining.store.ts'
 import {referralSection} from '../link/link.page.ts'
-import {outingSection} from '../mobile/outing.page.ts'
+import {mobileServiceOutingSection} from '../mobile/outing.page.ts'
 import {petitionerNotificationSection} from '../notification/notification.page.ts'
 import {externalNumbersSection} from '../outside/outside.page.ts'
 import {triageSection} from '../triage/triage.ts'
@@ -23,14 +23,14 @@ import type {MatterSection} from './section.ts'
 /** The sections that a matter's page shows in addition to its text and notes, in display order. */
 const sections: MatterSection[] = [
   petitionerSection,
-  relatedSection,
-  concernSection,
+  relatedMattersSection,
+  matterAccessBarsSection,
   triageSection,
   petitionerNotificationSection,
   referralSection,
   consumerSection,
   visitSection,
-  outingSection,
+  mobileServiceOutingSection,
   externalNumbersSection,
 ]
 
@@ -52,7 +52,7 @@ async function showMatter(ctx: Ctx, deps: Deps): Promise<void> {
   const reading = {deps, caller, matter, may: {keep: allows('edit'), settle: allows('settle')}, lang, t}
   const notes = [
     ...(await listMatterNotes(deps.db, id)),
-    ...(await listJoinedMatterAdditions(deps.db, caller.ability, id)),
+    ...(await listJoinedMatterPetitionerNotes(deps.db, caller.ability, id)),
   ]
   const noteIds = notes.map((note) => note.id)
   const [added, files, noteFiles, panels, history] = await Promise.all([

@@ -1,5 +1,5 @@
 // The petitioner is the person who brought a matter. The name and contact details are stored encrypted.
-import {blindIndex, type Keys, readJson, seal, unseal} from '#lib'
+import {blindIndex, decryptFieldText, encryptFieldText, type Keys, readJson} from '#lib'
 import {buildNormalisedSearchText, listPhoneNumbers, nameWithoutTitle} from '#thai'
 import type {MatterTable, PetitionerTable} from './tables.ts'
 
@@ -47,7 +47,7 @@ export function buildPetitionerIndexes(keys: Keys, {name, phone}: Pick<Petitione
 export const emptyIdentityColumns = {identitySealed: null, nameIndex: null, phoneIndex: null, otherPhoneIndex: null}
 
 export const encryptPetitionerIdentity = (keys: Keys, matterId: string, identity: PetitionerIdentity) => ({
-  identitySealed: seal(keys, encryptionPurpose(matterId), JSON.stringify(identity)),
+  identitySealed: encryptFieldText(keys, encryptionPurpose(matterId), JSON.stringify(identity)),
   ...buildPetitionerIndexes(keys, identity),
 })
 
@@ -61,7 +61,7 @@ export function decryptPetitionerIdentity(
   try {
     return identitySealed === null
       ? null
-      : readJson<PetitionerIdentity>(unseal(keys, encryptionPurpose(matterId), identitySealed))
+      : readJson<PetitionerIdentity>(decryptFieldText(keys, encryptionPurpose(matterId), identitySealed))
   } catch {
     return null
   }

@@ -13,7 +13,7 @@ import type {
   OutingResultInput,
 } from './outing.fields.ts'
 import {findMatterOuting, outingMatters, outings} from './outing.store.ts'
-import {listOutingServices, type OutingTable, outingSubject, serviceKey} from './outing.ts'
+import {deriveServiceFormKey, listOutingServices, type OutingTable, outingSubject} from './outing.ts'
 
 const maxYearsFromToday = 5
 
@@ -78,7 +78,7 @@ export async function recordOutingResults(tx: Tx, id: string, {people, remarks, 
   assertOutingReportable(outing, tx.today)
   const counts = new Map(input.served.map(({key, count}) => [key, count]))
   const services = listOutingServices(await readSetting(tx.db, 'centre.services', tx.today), outing)
-  const served = services.map((name) => [name, counts.get(serviceKey(name))]).filter(([, count]) => count)
+  const served = services.map((name) => [name, counts.get(deriveServiceFormKey(name))]).filter(([, count]) => count)
   await outings.change(tx, outing, {state: 'held', people, remarks, served: JSON.stringify(served)}, 'reported')
   await savePictures(tx, input, {subject: outingSubject, subjectId: id, unitId: outing.unitId})
 }

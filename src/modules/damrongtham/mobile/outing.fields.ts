@@ -3,7 +3,7 @@ import {choice} from '#web/fields'
 import {placeOptions} from '../entry/entry.fields.ts'
 import {pictureFields} from '../field/pictures.ts'
 import type {CentreLists} from '../lists.ts'
-import {type OutingTable, serviceKey} from './outing.ts'
+import {deriveServiceFormKey, type OutingTable} from './outing.ts'
 
 const maxPeople = 100_000
 
@@ -31,7 +31,7 @@ export const outingPostponementFields = {onDay: field.plannedDay(), ...outingCan
 export type OutingPostponementInput = VersionedInput<typeof outingPostponementFields>
 
 export function buildServiceCountFields(services: readonly string[]) {
-  const byKey = new Map(services.map((service) => [serviceKey(service), service]))
+  const byKey = new Map(services.map((service) => [deriveServiceFormKey(service), service]))
   return field.rows({
     keys: [...byKey.keys()],
     fieldsOf: (key) => ({

@@ -115,7 +115,7 @@ export function outingYearPage(year: number, all: OutingTable[], taken: OutingMa
   }
 }
 
-export const outingSection: MatterSection = async ({deps, matter, may, lang, t}) => {
+export const mobileServiceOutingSection: MatterSection = async ({deps, matter, may, lang, t}) => {
   const linkedOuting = await findMatterOuting(deps.db, matter.id)
   const changeLink = {name: 'outing', label: t('outing.way.tie'), href: `${matterPath(matter.id)}/outing`, next: false}
   const links = may.keep && (linkedOuting || matter.channel.includes('เคลื่อนที่')) ? [changeLink] : []

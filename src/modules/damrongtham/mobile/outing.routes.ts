@@ -12,17 +12,17 @@ import {
   field,
   formGroup,
   loadById,
-  loadEarlierWorkCard,
+  loadPriorYearBacklogCard,
   parseQueryParams,
   type Routes,
   show,
   translatorFor,
 } from '#web'
 import {buildFieldError} from '#web/fields'
-import {hasUnparsedField, matterForms, matterSubpath, titleAndButton} from '../desk/matter-form.ts'
+import {buildTitleAndButtonLabels, hasUnparsedField, matterForms, matterSubpath} from '../desk/matter-form.ts'
 import {centreTabs} from '../desk/tabs.ts'
 import {buildPictureRemovalOptions, validatePictures} from '../field/pictures.ts'
-import {loadCentreLists} from '../lists.ts'
+import {loadCentreOptionLists} from '../lists.ts'
 import * as act from './outing.actions.ts'
 import {
   buildServiceCountFields,
@@ -61,14 +61,14 @@ function outingFormRoutes(router: Routes, deps: Deps): void {
   const {db, clock} = deps
   const group = {messages: 'outing', flashOf: (name: string) => `outing.said.${name}`}
   const places = async (own?: OutingTable) => ({
-    place: outingPlaceField((await loadCentreLists(db, clock.today())).places, own),
+    place: outingPlaceField((await loadCentreOptionLists(db, clock.today())).places, own),
   })
   formGroup(router, deps, {...group, above: (_, t) => [{label: t('outing.many'), href: mobileUnitPath}]})('new', {
     path: outingPath('new'),
     load: (ctx) => requireOutingProvince(ctx, deps),
     fields: outingPlanFields,
     adapt: () => places(),
-    page: (_, t) => ({...titleAndButton('outing.way.new', t), lead: t('outing.planLead')}),
+    page: (_, t) => ({...buildTitleAndButtonLabels('outing.way.new', t), lead: t('outing.planLead')}),
     check: ({onDay}) => act.validateOutingDate(onDay, clock.today()),
     run: act.planOuting,
     redirect: outingPath,
@@ -84,7 +84,7 @@ function outingFormRoutes(router: Routes, deps: Deps): void {
     path: `${outingPath(':id')}/${name}`,
     version: ({version}: OutingTable) => version,
     page: (outing: OutingTable, t: Translate, {state}: Ctx) => ({
-      ...titleAndButton(`outing.way.${name}`, t),
+      ...buildTitleAndButtonLabels(`outing.way.${name}`, t),
       lead: outingName(outing, state.lang),
     }),
   })
@@ -152,7 +152,7 @@ function outingFormRoutes(router: Routes, deps: Deps): void {
       }
     },
     values: async ({id}) => ({mobile: (await findMatterOuting(db, id))?.outingId}),
-    page: ({title}, t) => ({...titleAndButton('outing.way.tie', t), lead: title}),
+    page: ({title}, t) => ({...buildTitleAndButtonLabels('outing.way.tie', t), lead: title}),
     run: (tx, {id}, {mobile}) => act.changeMatterOuting(tx, id, mobile),
     flash: 'outing.said.tie',
   })
@@ -199,7 +199,7 @@ async function loadYear(ctx: Ctx, deps: Deps) {
     years: [page.year - 1, page.year + 1].map((year) => ({year, href: outingYearPath(year)})),
     add: canSome(caller.ability, 'edit', outingSubject) ? outingPath('new') : null,
     print: `${mobileUnitPath}/print?year=${page.year}`,
-    earlier: await loadEarlierWorkCard(page.year, {today: deps.clock.today(), t}, async () =>
+    earlier: await loadPriorYearBacklogCard(page.year, {today: deps.clock.today(), t}, async () =>
       (await listEarlierUnreportedOutings(deps.db, caller.ability, page.year)).map((outing) => ({
         label: outingName(outing, lang),
         note: t('outing.unreported'),

@@ -53,8 +53,9 @@ export const listOutingServices = (listed: readonly string[], outing: OutingTabl
 ]
 
 /** Derives a service's form key from its name, because its position in the list may change while the form is open. */
-export const serviceKey = (service: string): string => createHash('sha256').update(service).digest('hex').slice(0, 8)
-export const serviceCountFieldName = (service: string): string => `served-${serviceKey(service)}`
+export const deriveServiceFormKey = (service: string): string =>
+  createHash('sha256').update(service).digest('hex').slice(0, 8)
+export const serviceCountFieldName = (service: string): string => `served-${deriveServiceFormKey(service)}`
 
 export function sumServiceCounts(outings: readonly Pick<OutingTable, 'served'>[]): ServiceCounts {
   const sums = new Map<string, number>()

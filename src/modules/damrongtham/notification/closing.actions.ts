@@ -1,8 +1,8 @@
 import type {Deps, ReasonOnlyInput, Tx} from '#core'
 import {conflict, invalid, type Problem} from '#lib'
 import type {Day} from '#thai'
-import {addMatterBars, raiseMatterAlert} from '../concern/concern.actions.ts'
-import {listMatterBars} from '../concern/concern.store.ts'
+import {barPeopleFromMatter, raiseMatterAlert} from '../concern/concern.actions.ts'
+import {listMatterAccessExclusions} from '../concern/concern.store.ts'
 import {disputeEndingOutcomes} from '../consumer/consumer.ts'
 import {loadNextDisputeStep} from '../consumer/under-way.ts'
 import {withdrawMatterFromCommittees} from '../field/committee-withdrawal.ts'
@@ -27,7 +27,7 @@ import {
   listClosingOutcomes,
   matterClosingPermission,
   type PetitionerChannel,
-  thai,
+  translateToThai,
 } from './notification.ts'
 
 export type MatterEnding = {
@@ -102,11 +102,12 @@ export async function endMatter(
 ) {
   const {outcome, elsewhere} = ending
   const closedOn = ending.closedOn ?? tx.today
-  const text = [ending.words, elsewhere && `${thai('closing.goTo')} ${elsewhere}`].filter(Boolean).join('\n')
+  const text = [ending.words, elsewhere && `${translateToThai('closing.goTo')} ${elsewhere}`].filter(Boolean).join('\n')
   const redacted = await redactOtherPetitioners(tx, deps, matter, text)
   // A joined matter shares the access bars of its group, but closing takes it out of the group. Copy those bars onto
   // the matter, so that the same people stay excluded.
-  if (matter.state === 'joined') await addMatterBars(tx, matter, await listMatterBars(tx.db, matter.id))
+  if (matter.state === 'joined')
+    await barPeopleFromMatter(tx, matter, await listMatterAccessExclusions(tx.db, matter.id))
   if ((outcome === 'withdrawn' || outcome === 'mistaken') && matter.state !== 'joined')
     await reassignLeadingMatter(tx, deps.keys, matter, closedOn)
   await matters.change(tx, matter, {state: 'closed', outcome, closedOn, joinedToId: null}, 'closed', more)

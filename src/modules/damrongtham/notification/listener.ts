@@ -1,6 +1,6 @@
 import type {Listener} from '#core'
 import {matterSubject} from '../matter/matter.ts'
-import {voidOutdatedResults} from './notification.actions.ts'
+import {voidOutdatedResultNotifications} from './notification.actions.ts'
 
 const irrelevantEventPattern = /\.(received|noted|told|asked|closed|viewed|revealed|downloaded|attached)$/
 
@@ -8,6 +8,6 @@ export const outdatedResultListener: Listener = {
   hears: [matterSubject],
   async listen(tx, events) {
     const ids = new Set(events.filter(({type}) => !irrelevantEventPattern.test(type)).map(({subjectId}) => subjectId))
-    if (ids.size > 0) await voidOutdatedResults(tx, [...ids])
+    if (ids.size > 0) await voidOutdatedResultNotifications(tx, [...ids])
   },
 }

@@ -17,8 +17,8 @@ import type {NotificationCorrectionInput, PetitionerNotificationInput} from './n
 import {
   findLetterNotification,
   findResultNotification,
+  listJoinedMatterResultNotifications,
   listJoinedMatters,
-  listJoinedResultNotifications,
   listMatterNotesByKind,
   listNotificationWithCopies,
   listOutdatedResultNotifications,
@@ -31,7 +31,7 @@ import {
   type PetitionerFeedback,
   type PetitionerNotificationTable,
   petitionerChannels,
-  thai,
+  translateToThai,
 } from './notification.ts'
 
 /**
@@ -87,7 +87,7 @@ export async function notifyPetitioner(
     throw conflict(`telling.problem.${matter.state === 'joined' ? 'joined' : hasResult ? 'hasResult' : 'unchecked'}`)
   // Until the centre has reviewed the agency's answer, the petitioner gets a fixed progress message. An officer's free
   // text could disclose the unreviewed answer.
-  const text = matter.state === 'answered' ? thai('telling.usual.answered') : (input.words ?? '')
+  const text = matter.state === 'answered' ? translateToThai('telling.usual.answered') : (input.words ?? '')
   const onDay = way === 'page' ? tx.today : input.onDay
   const problems = [
     ...fieldErrorIf('way', 'telling.problem.way', !(await listPetitionerChannels(deps, tx.db, matter)).includes(way)),
@@ -202,7 +202,7 @@ export async function addOfficerNote(tx: Tx, deps: Deps, id: string, text: strin
 
 /** Marks the notified result of a matter, and of the matters joined to it, as no longer current. */
 export async function voidMatterResults(tx: Tx, matterId: string): Promise<void> {
-  for (const result of await listJoinedResultNotifications(tx.db, matterId))
+  for (const result of await listJoinedMatterResultNotifications(tx.db, matterId))
     await petitionerNotifications.update(tx, result, {stands: 0})
 }
 
@@ -210,7 +210,7 @@ export async function voidMatterResults(tx: Tx, matterId: string): Promise<void>
  * Voids the notified results of those matters that have been referred to an agency again, because they will get a new
  * result.
  */
-export async function voidOutdatedResults(tx: Tx, matterIds: string[]): Promise<void> {
+export async function voidOutdatedResultNotifications(tx: Tx, matterIds: string[]): Promise<void> {
   for (const {matterId} of await listOutdatedResultNotifications(tx.db, matterIds))
     await voidMatterResults(tx, matterId)
 }

@@ -17,7 +17,7 @@ import {
   notificationCorrectionPath,
   type PetitionerNotificationTable,
   petitionerLetterPath,
-  thai,
+  translateToThai,
 } from './notification.ts'
 
 /**
@@ -45,7 +45,7 @@ export async function suggestNotificationText(deps: Deps, matter: MatterTable): 
   if (state === 'closed') return (await findMatterClosingText(deps, matter)) ?? ''
   if (state === 'checked') return loadAcceptedAnswers(deps.db, matter.id)
   const agency = state === 'sent' && agencyId ? (await loadOfficeNames(deps, deps.db, agencyId)).unit : ''
-  return thai(`telling.usual.${state === 'new' || state === 'joined' ? 'ours' : state}`, {agency})
+  return translateToThai(`telling.usual.${state === 'new' || state === 'joined' ? 'ours' : state}`, {agency})
 }
 
 export const petitionerNotificationSection: MatterSection = async ({deps, matter, may, t}) => {

@@ -6,17 +6,17 @@ import {
   buildTranslatedOptions,
   type Ctx,
   correctionForm,
+  createChildEntryLoader,
   field,
-  loadEntry,
   type Routes,
   translatorFor,
   withdrawalForm,
 } from '#web'
 import {boundedActionDateField} from '../counter/step.ts'
 import {
-  actDayField,
-  correctionPage,
+  buildCorrectionFormLabels,
   hasUnparsedField,
+  matterActionDateField,
   matterForms,
   matterSubpath,
   prefixIntroWithMatterTitle,
@@ -204,7 +204,7 @@ export function petitionerNotificationRoutes(router: Routes, deps: Deps): void {
     elsewhere: ({id, state}) => (state === 'closed' ? null : matterPath(id)),
     fields: {
       words: field.textarea(maxMatterTextLength, textFieldMessageKeys('reopening')),
-      reopenedOn: actDayField('matter.field.reopenedOn'),
+      reopenedOn: matterActionDateField('matter.field.reopenedOn'),
     },
     check: (input, matter) =>
       hasUnparsedField(input)
@@ -222,8 +222,13 @@ export function petitionerNotificationRoutes(router: Routes, deps: Deps): void {
   })
 
   const editable = (ctx: Ctx) => requireMatter(ctx, deps, 'edit')
-  const loadNote = loadEntry(deps, editable, listMatterNotes, 'note')
-  const loadTelling = loadEntry(deps, editable, (db, id) => listPetitionerNotifications(db, [id]), 'telling')
+  const loadNote = createChildEntryLoader(deps, editable, listMatterNotes, 'note')
+  const loadTelling = createChildEntryLoader(
+    deps,
+    editable,
+    (db, id) => listPetitionerNotifications(db, [id]),
+    'telling',
+  )
   form('mistake', {
     path: matterSubpath(':id', 'mistake'),
     load: (ctx) => requireMatter(ctx, deps, 'settle'),
@@ -246,7 +251,7 @@ export function petitionerNotificationRoutes(router: Routes, deps: Deps): void {
     ...withdrawalForm(deps, matterNoteWithdrawal),
     elsewhere: ({id, entry}) => (isWithdrawableNote(entry.kind) ? null : matterPath(id)),
     page: ({entry, telling}, t) =>
-      correctionPage('withdraw', telling ? 'telling' : 'note', entry.words.slice(0, 200), t),
+      buildCorrectionFormLabels('withdraw', telling ? 'telling' : 'note', entry.words.slice(0, 200), t),
     follows: async (db, {id, telling}, t) => [
       ...(await describeMatterCorrectionEffects(deps, db, id, t)),
       {
@@ -272,7 +277,7 @@ export function petitionerNotificationRoutes(router: Routes, deps: Deps): void {
       ...(way !== 'letter' && {letter: null}),
       ...(what !== 'result' && {helped: null}),
     }),
-    page: ({entry}, t) => correctionPage('correct', 'tellingDay', t(`matter.told.${entry.what}`), t),
+    page: ({entry}, t) => buildCorrectionFormLabels('correct', 'tellingDay', t(`matter.told.${entry.what}`), t),
     follows: (db, {id}, t) => describeMatterCorrectionEffects(deps, db, id, t),
   })
   letterRoutes(router, deps)

@@ -1,10 +1,10 @@
 import type {ExpressionBuilder} from 'kysely'
-import {type Ability, type Database, type Reader, type RecordBatch, readBatch, visible, withEvents} from '#core'
+import {type Ability, type Database, type Reader, type RecordBatchSelector, readBatch, visible, withEvents} from '#core'
 import type {Day} from '#thai'
 import {isNotMistakenMatter} from '../matter/matter.store.ts'
 import {matterSubject, openMatterStates} from '../matter/matter.ts'
 import type {MatterNoteTable} from '../matter/tables.ts'
-import {thai} from './notification.ts'
+import {translateToThai} from './notification.ts'
 
 export const petitionerNotifications = withEvents('telling', {
   subject: matterSubject,
@@ -33,7 +33,7 @@ export const findResultNotification = (db: Reader, matterId: string) =>
   db.selectFrom('telling').selectAll().where('matterId', '=', matterId).where('stands', '=', 1).executeTakeFirst()
 
 /** Lists the current result notifications of a matter and of the matters joined to it. */
-export async function listJoinedResultNotifications(db: Reader, matterId: string) {
+export async function listJoinedMatterResultNotifications(db: Reader, matterId: string) {
   const ids = [matterId, ...(await listJoinedMatters(db, matterId)).map(({id}) => id)]
   return (await listPetitionerNotifications(db, ids)).filter(({stands}) => stands === 1)
 }
@@ -104,7 +104,7 @@ const editableMatters = (db: Reader, ability: Ability) =>
     .where(visible(ability, 'edit', matterSubject, 'matter'))
 
 /** Lists the open matters that await triage, a notification or closing, oldest first. */
-export const listMattersAwaitingCentre = (db: Reader, ability: Ability, limit: number) =>
+export const listMattersNeedingCentreAction = (db: Reader, ability: Ability, limit: number) =>
   editableMatters(db, ability)
     .where('state', 'in', openMatterStates)
     .where((where) =>
@@ -176,7 +176,7 @@ export const listMattersAwaitingReply = (db: Reader, ability: Ability, since: Da
  * Loads a batch of matters for the compliance rules. Handed-over matters are excluded, because they are checked as HR
  * dockets.
  */
-export function loadMattersForRuleCheck(db: Reader, which: RecordBatch) {
+export function loadMattersForRuleCheck(db: Reader, which: RecordBatchSelector) {
   const query = db
     .selectFrom('matter')
     .select(['id', 'unitId', 'number', 'fiscalYear', 'receivedOn', 'toldOn', 'replyWay', 'state', 'outcome', 'topic'])
@@ -187,7 +187,7 @@ export function loadMattersForRuleCheck(db: Reader, which: RecordBatch) {
           .select('matterNote.id')
           .whereRef('matterId', '=', 'matter.id')
           .where('kind', '=', 'sorted')
-          .where('words', '!=', thai('sorting.end.ours')),
+          .where('words', '!=', translateToThai('sorting.end.ours')),
       ).as('hasReason'),
     )
     .where('state', '<>', 'handed-over')

@@ -50,7 +50,7 @@ export const complaintRoutingRule = 'interior/complaint-routed'
 export const maxMatterTextLength = 8000
 
 /** Translates a message into Thai. Records and documents are always in Thai, regardless of the page's language. */
-export const thai: Translate = (key, values) => translator('th')(key, values)
+export const translateToThai: Translate = (key, values) => translator('th')(key, values)
 
 export const addressedLetterPath = (matterId: string, id: string): string =>
   `${matterPath(matterId)}/telling/${id}/copy`

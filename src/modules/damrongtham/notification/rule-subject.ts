@@ -8,7 +8,7 @@ import {addDays, type Day} from '#thai'
 import {isMatterOpen, matterNumber, matterResponseDates, matterSubject} from '../matter/matter.ts'
 import {loadAnswerDeadlineCalculator} from './deadline.ts'
 import {loadMattersForRuleCheck} from './notification.store.ts'
-import {complaintAnswerRule, complaintRoutingRule, thai} from './notification.ts'
+import {complaintAnswerRule, complaintRoutingRule, translateToThai} from './notification.ts'
 import {findFormToFixMatterBreach} from './resolving-forms.ts'
 
 type MatterToEvaluate = Awaited<ReturnType<typeof loadMattersForRuleCheck>>[number]
@@ -60,7 +60,7 @@ export const mattersRuleSubject: RuleSubject = {
     return matters.map((matter) => ({
       id: matter.id,
       unitId: matter.unitId,
-      label: thai('matter.title', {number: matterNumber(matter)}),
+      label: translateToThai('matter.title', {number: matterNumber(matter)}),
       facts: {
         receivedOn: matterResponseDates(matter).from,
         reachable: matter.replyWay !== 'none' && !wasWithdrawnInTime(matter),

@@ -5,14 +5,18 @@ import type {Task} from '#services/tasks'
 import {addDays, type Day} from '#thai'
 import {matterNumber, matterPath, matterResponseDates, matterSubject} from '../matter/matter.ts'
 import {loadAnswerDeadlineCalculator} from './deadline.ts'
-import {listMattersAwaitingCentre, listMattersAwaitingReply, listUnnotifiedJoinedMatters} from './notification.store.ts'
+import {
+  listMattersAwaitingReply,
+  listMattersNeedingCentreAction,
+  listUnnotifiedJoinedMatters,
+} from './notification.store.ts'
 import {matterClosingPermission} from './notification.ts'
 
 /** The maximum number of tasks per query. Further matters appear only in the list of matters. */
 const maxTasks = 40
 const recentDays = 90
 
-type PendingMatter = Awaited<ReturnType<typeof listMattersAwaitingCentre>>[number]
+type PendingMatter = Awaited<ReturnType<typeof listMattersNeedingCentreAction>>[number]
 
 /**
  * The form that each task opens. Triage and reading tasks open the matter's page instead, because it shows the
@@ -33,7 +37,7 @@ export async function centreMatterTasks(deps: Deps, {ability}: Caller): Promise<
   const {db, clock} = deps
   const [dueOf, waiting, joined, recent] = await Promise.all([
     loadAnswerDeadlineCalculator(deps),
-    listMattersAwaitingCentre(db, ability, maxTasks),
+    listMattersNeedingCentreAction(db, ability, maxTasks),
     listUnnotifiedJoinedMatters(db, ability, maxTasks),
     listMattersAwaitingReply(db, ability, addDays(clock.today(), -recentDays), maxTasks),
   ])

@@ -1,7 +1,7 @@
 import type {Caller, Deps, Tx} from '#core'
 import type {ImportTableDefinition} from '#lib/tables'
-import {buildUnitVocabularies, lockProvince, toImportUnits} from '#modules/personnel'
-import {noteLateEntry} from '#services/from-paper'
+import {buildUnitColumnAllowedValues, lockProvince, toImportUnits} from '#modules/personnel'
+import {logBackdatedActionForAuditors} from '#services/from-paper'
 import {countRowNotes, type ImportHandler, listDifferingFields, readAllRowsOrReject} from '#services/imports'
 import {readSetting} from '#services/settings'
 import {buildNormalisedSearchText, fiscalYearOf} from '#thai'
@@ -12,13 +12,13 @@ import {recordImportedReferral} from '../link/from-paper.actions.ts'
 import {listRecipientAgencies, resolveReferralRecipient} from '../link/letter.ts'
 import {listReferralsByOrigin} from '../link/link.store.ts'
 import {parseMatterNumber} from '../list/list.ts'
-import {type CentreLists, loadCentreLists} from '../lists.ts'
+import {type CentreLists, loadCentreOptionLists} from '../lists.ts'
 import {addMatterNote, createMatter} from '../matter/matter.actions.ts'
 import {isMatterNumberTaken, matters} from '../matter/matter.store.ts'
 import {deskPath, matterNatures} from '../matter/matter.ts'
 import {buildPetitionerIndexes} from '../matter/petitioner.ts'
 import {petitionerNotifications} from '../notification/notification.store.ts'
-import {thai} from '../notification/notification.ts'
+import {translateToThai} from '../notification/notification.ts'
 import {listImportMatchCandidates} from '../outside/outside.store.ts'
 import {requireEditableProvince} from '../outside/outside.ts'
 import {findRowDistrict, maxMatterImportRows} from '../outside/outside-form.ts'
@@ -42,9 +42,9 @@ export async function buildOpenMattersImport(
 ): Promise<ImportHandler & {form: ImportTableDefinition}> {
   const today = deps.clock.today()
   const unitId = requireEditableProvince(ability)
-  const lists = await loadCentreLists(deps.db, today)
+  const lists = await loadCentreOptionLists(deps.db, today)
   const agencies = await listRecipientAgencies(deps.db, unitId, today)
-  const columns = openMatterColumns(lists, buildUnitVocabularies(toImportUnits(agencies, () => true)).unit)
+  const columns = openMatterColumns(lists, buildUnitColumnAllowedValues(toImportUnits(agencies, () => true)).unit)
   async function read(tx: Tx, values: object, known: Map<string, string>) {
     const {data: row, error} = openMatterRowSchema.safeParse(values)
     if (!row) return {problems: zodErrorToFieldErrors(error)}
@@ -122,22 +122,24 @@ async function addRow(tx: Tx, deps: Deps, {unitId, lists, agencies}: Office, row
   const entry = {
     ...{unitId, receivedOn, title, topic, subdistrict, toldOn, urgent: 0, ...columns, ...(number && {number})},
     what: row.what ?? title,
-    channel: row.channel ?? thai('openMatters.channel'),
+    channel: row.channel ?? translateToThai('openMatters.channel'),
     nature: matterNatures.find((nature) => nature === row.nature) ?? 'complaint',
     district: row.district ?? findRowDistrict(row, lists) ?? null,
     centreOnly: isSorted ? null : 1,
   }
   const {matter} = await createMatter(tx, deps, entry, {identity})
   const on = {subjectId: matter.id, unitId}
-  await noteLateEntry(tx, deps, 'matter-received', on, receivedOn)
-  const origin = reference ? thai('openMatters.noteWithNumber', {reference}) : thai('openMatters.channel')
+  await logBackdatedActionForAuditors(tx, deps, 'matter-received', on, receivedOn)
+  const origin = reference
+    ? translateToThai('openMatters.noteWithNumber', {reference})
+    : translateToThai('openMatters.channel')
   await addMatterNote(tx, deps, matter, {kind: isSorted ? 'sorted' : 'note', words: origin})
   if (isSorted) await matters.change(tx, matter, {state: 'ours'}, 'sorted')
   if (toldOn) {
     const noteId = await addMatterNote(tx, deps, matter, {
       kind: 'told',
       onDay: toldOn,
-      words: thai('openMatters.toldBefore'),
+      words: translateToThai('openMatters.toldBefore'),
     })
     await petitionerNotifications.add(
       tx,
@@ -145,7 +147,7 @@ async function addRow(tx: Tx, deps: Deps, {unitId, lists, agencies}: Office, row
       'told',
       {unitId},
     )
-    await noteLateEntry(tx, deps, 'petitioner-told', on, toldOn)
+    await logBackdatedActionForAuditors(tx, deps, 'petitioner-told', on, toldOn)
   }
   const {body} = resolveReferralRecipient(agencies, row)
   if (!body || !sentOn || !letter) return
@@ -153,5 +155,5 @@ async function addRow(tx: Tx, deps: Deps, {unitId, lists, agencies}: Office, row
   if (!answeredOn) return
   const answer = {onDay: answeredOn, words: row.answer, agencyId: null, outside: null, dueOn: null}
   await recordReferralEntry(tx, deps, {id, name: 'answer', version: null}, answer)
-  await noteLateEntry(tx, deps, 'link-answered', {subjectId: id, unitId}, answeredOn)
+  await logBackdatedActionForAuditors(tx, deps, 'link-answered', {subjectId: id, unitId}, answeredOn)
 }

@@ -2,7 +2,7 @@ import type {Deps} from '#core'
 import {buildImportFormOptions, sendExampleWorkbook, tableUploadField} from '#services/imports'
 import {formGroup, type Routes} from '#web'
 import {deskPath} from '../matter/matter.ts'
-import {thai} from '../notification/notification.ts'
+import {translateToThai} from '../notification/notification.ts'
 import {requireEditableProvince} from '../outside/outside.ts'
 import {maxMatterImportRows} from '../outside/outside-form.ts'
 import {buildOpenMattersImport} from './opening.actions.ts'
@@ -17,7 +17,7 @@ export function openMattersImportRoutes(router: Routes, deps: Deps): void {
     path: openMattersImportPath,
     load: ({state}) => requireEditableProvince(state.caller.ability),
     fields: {file: tableUploadField('openMatters.file', maxMatterImportRows)},
-    lead: () => ({secret: thai('matter.petitionerKind.secret')}),
+    lead: () => ({secret: translateToThai('matter.petitionerKind.secret')}),
     view: 'table-upload',
     ...buildImportFormOptions(deps, 'open-matters'),
   })

@@ -6,7 +6,7 @@ import type {Day} from '#thai'
 import {buildFieldError, optionalChoice, optionalText, optionalThaiDate, requiredText, thaiDate} from '#web/fields'
 import type {CentreLists} from '../lists.ts'
 import {mattersPath, petitionerKinds} from '../matter/matter.ts'
-import {thai} from '../notification/notification.ts'
+import {translateToThai} from '../notification/notification.ts'
 import {buildExternalImportForm, findRowDistrict, importedMatterSchema} from '../outside/outside-form.ts'
 
 export const openMattersImportPath = `${mattersPath}/import`
@@ -27,7 +27,7 @@ export const openMatterRowSchema = importedMatterSchema.extend({
 export type OpenMatterRow = z.infer<typeof openMatterRowSchema>
 
 export function openMatterColumns(lists: CentreLists, agencies: Column['kind']): Column[] {
-  const kinds = petitionerKinds.map((value) => ({value, label: thai(`matter.petitionerKind.${value}`)}))
+  const kinds = petitionerKinds.map((value) => ({value, label: translateToThai(`matter.petitionerKind.${value}`)}))
   const shared = buildExternalImportForm('', null, lists).columns.filter(
     ({field}) => field !== 'reference' && field !== 'ours',
   )

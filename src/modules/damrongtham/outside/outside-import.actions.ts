@@ -9,7 +9,7 @@ import {type ImportHandler, type ImportParameters, listDifferingFields, readAllR
 import {readSetting} from '#services/settings'
 import {buildNormalisedSearchText, type Day} from '#thai'
 import {zodErrorToFieldErrors} from '#web/fields'
-import {type CentreLists, loadCentreLists} from '../lists.ts'
+import {type CentreLists, loadCentreOptionLists} from '../lists.ts'
 import {createMatter} from '../matter/matter.actions.ts'
 import {matters} from '../matter/matter.store.ts'
 import {matterNatures, matterNumber} from '../matter/matter.ts'
@@ -43,7 +43,7 @@ export async function buildExternalMattersImport(
   const today = deps.clock.today()
   const outside = {unitId: requireEditableProvince(ability), systemName: system}
   if (!(await readSetting(db, 'centre.outsideSystems', today)).includes(system)) throw notFound()
-  const lists = await loadCentreLists(db, today)
+  const lists = await loadCentreOptionLists(db, today)
   const form = buildExternalImportForm(system, parseExportHeadings(await findExportLayout(db, outside)), lists)
   return {
     office: {area: 'damrongtham', unitId: outside.unitId},

@@ -15,7 +15,7 @@ import {
   translatorFor,
 } from '#web'
 import {buildFieldError, wholeNumber} from '#web/fields'
-import {findMattersWithBars} from '../concern/concern.store.ts'
+import {listMattersWithAccessBars} from '../concern/concern.store.ts'
 import {idCheckboxesField, matterForms} from '../desk/matter-form.ts'
 import {centreTabs} from '../desk/tabs.ts'
 import {requireMatter} from '../matter/load.ts'
@@ -195,7 +195,7 @@ async function exportUnsyncedMatters(ctx: Ctx, deps: Deps): Promise<void> {
     const some = await listUnsyncedMatters(deps.db, caller.ability, outside, after, maxMatterImportRows)
     const unknown = await listPetitioners(deps.db, deps.keys, pluckIds(some.filter(isProtectedPetitioner)))
     const byMatter = Map.groupBy(unknown, ({matterId}) => matterId)
-    const barred = new Set(pluckIds(await findMattersWithBars(deps.db, pluckIds(some), [])))
+    const barred = new Set(pluckIds(await listMattersWithAccessBars(deps.db, pluckIds(some), [])))
     for (const row of some) {
       // Restricted text is withheld, because a person who is barred in Mukda may have access to the external system.
       const isWithheld = barred.has(row.id) || row.centreOnly === 1

@@ -1,6 +1,6 @@
 // Tracks which matters have been entered in external complaint systems, such as that of the 1567 hotline. Nothing is
 // sent automatically: officers enter the matters there by hand.
-import {type Ability, can, listPermissionBranches, type Translate} from '#core'
+import {type Ability, can, listPermissionRowFilters, type Translate} from '#core'
 import {notFound} from '#lib'
 import {arabicDigits, type Day} from '#thai'
 import {optionalIdentifierNumber} from '#web/fields'
@@ -56,7 +56,7 @@ export const externalNumberSchema = optionalIdentifierNumber(maxExternalNumberLe
  * @throws Refusal not-found
  */
 export function requireEditableProvince(ability: Ability): string {
-  const unitId = listPermissionBranches(ability, 'know', matterSubject)
+  const unitId = listPermissionRowFilters(ability, 'know', matterSubject)
     ?.flatMap(({values}) => values)
     .find((id) => can(ability, 'edit', matterSubject, {unitId: id, state: 'new'}))
   if (!unitId) throw notFound()

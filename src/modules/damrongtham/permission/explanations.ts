@@ -1,7 +1,12 @@
 // Calculates the explanation letters that are owed for a delayed permit application. The compliance rule and the tasks
 // use the same list.
 import type {Deps, Reader} from '#core'
-import {type DutyRound, type IntervalOccurrence, listDutyIntervals, loadRecordsBeginDates} from '#modules/compliance'
+import {
+  type DutyOccurrenceWithDueDate,
+  type IntervalOccurrence,
+  listDutyIntervals,
+  loadRecordsBeginDates,
+} from '#modules/compliance'
 import type {Day} from '#thai'
 import type {CounterDeadlines} from '../counter/law.ts'
 import type {PermitDelayTable, PermitRequestTable} from './tables.ts'
@@ -55,7 +60,7 @@ export function listRequiredDelayExplanations({
 }
 
 /** Lists the required explanations of a delay, each with its due date. */
-export function listDelayExplanationDeadlines(timeline: PermitTimeline): DutyRound[] {
+export function listDelayExplanationDeadlines(timeline: PermitTimeline): DutyOccurrenceWithDueDate[] {
   const {request, law} = timeline
   return listRequiredDelayExplanations(timeline).map((occurrence) => ({
     ...occurrence,

@@ -1,24 +1,30 @@
 import {can, canSome, type Deps, type Translate} from '#core'
 import {notFound} from '#lib'
 import {unitDirectory} from '#modules/personnel'
-import {listRoutes, plainList} from '#services/lists'
+import {defineSimpleListPage, listRoutes} from '#services/lists'
 import {compareThaiText} from '#thai'
 import {type Ctx, confirmButton, formGroup, loadById, pageHead, type Routes, show, translatorFor} from '#web'
-import {publishManual, reviseManual, withdrawManual} from './permission.actions.ts'
+import {publishPermitManual, reviseManual, withdrawPermitManual} from './permission.actions.ts'
 import {manualFields} from './permission.fields.ts'
-import {buildPermitTabs, formatManualFee, manualModel, permitListCrumb} from './permission.page.ts'
-import {listCurrentManuals, listManualEditions, permitManuals} from './permission.store.ts'
-import {manualPath, manualsPath, parseJsonStringList, permitManualSubject, publicManualsPath} from './permission.ts'
-import type {ManualTable} from './tables.ts'
+import {buildPermitManualViewModel, buildPermitTabs, formatManualFee, permitListCrumb} from './permission.page.ts'
+import {listCurrentPermitManuals, listPermitManualEditions, permitManuals} from './permission.store.ts'
+import {
+  manualsPath,
+  parseJsonStringList,
+  permitManualPath,
+  permitManualSubject,
+  publicManualsPath,
+} from './permission.ts'
+import type {PermitManualTable} from './tables.ts'
 
 const manualCrumbs = (t: Translate) => [permitListCrumb(t), {label: t('manual.many'), href: manualsPath}]
-const byTitle = (one: ManualTable, other: ManualTable) => compareThaiText(one.title, other.title)
-const manualBadge = ({state}: ManualTable, t: Translate) => ({
+const byTitle = (one: PermitManualTable, other: PermitManualTable) => compareThaiText(one.title, other.title)
+const manualBadge = ({state}: PermitManualTable, t: Translate) => ({
   tone: state === 'current' ? 'good' : 'neutral',
   label: t(`manual.state.${state}`),
 })
 
-export function manualRoutes(router: Routes, deps: Deps): void {
+export function permitManualRoutes(router: Routes, deps: Deps): void {
   listRoutes(router, deps, manualList(deps))
   const form = formGroup(router, deps, {
     messages: 'manual',
@@ -34,7 +40,7 @@ export function manualRoutes(router: Routes, deps: Deps): void {
     widgets: async () => ({
       agency: {suggestions: [...(await unitDirectory(deps.db)).values()].map(({label}) => label)},
     }),
-    redirect: manualPath,
+    redirect: permitManualPath,
     created: true,
   } as const
   const formLabels = (title: string, t: Translate) => ({
@@ -47,10 +53,10 @@ export function manualRoutes(router: Routes, deps: Deps): void {
     load: requireKeeper,
     ...shared,
     page: (_, t) => formLabels('manual.add', t),
-    run: (tx, _, input) => publishManual(tx, input),
+    run: (tx, _, input) => publishPermitManual(tx, input),
   })
   form('edition', {
-    path: `${manualPath(':id')}/edition`,
+    path: `${permitManualPath(':id')}/edition`,
     load(ctx) {
       requireKeeper(ctx)
       return editable(ctx)
@@ -61,15 +67,15 @@ export function manualRoutes(router: Routes, deps: Deps): void {
       steps: parseJsonStringList(old.steps).join('\n'),
       papers: parseJsonStringList(old.papers).join('\n'),
     }),
-    page: ({id}, t) => ({...formLabels('manual.revise', t), back: manualPath(id)}),
+    page: ({id}, t) => ({...formLabels('manual.revise', t), back: permitManualPath(id)}),
     run: (tx, {id}, input) => reviseManual(tx, id, input),
   })
-  router.get(manualPath(':id'), (ctx) => showManual(ctx, deps))
+  router.get(permitManualPath(':id'), (ctx) => showManual(ctx, deps))
   form('withdrawal', {
-    postTo: `${manualPath(':id')}/withdrawal`,
+    postTo: `${permitManualPath(':id')}/withdrawal`,
     load: editable,
-    run: (tx, {id}) => withdrawManual(tx, id),
-    redirect: (_, {id}) => manualPath(id),
+    run: (tx, {id}) => withdrawPermitManual(tx, id),
+    redirect: (_, {id}) => permitManualPath(id),
     flash: 'manual.said.withdrawn',
   })
 }
@@ -78,20 +84,22 @@ export function manualRoutes(router: Routes, deps: Deps): void {
 export function publicManualRoutes(router: Routes, deps: Deps): void {
   router.get(publicManualsPath, async (ctx) => {
     const t = translatorFor(ctx)
-    const all = (await listCurrentManuals(deps.db)).sort(byTitle).map((manual) => manualModel(manual, t))
+    const all = (await listCurrentPermitManuals(deps.db))
+      .sort(byTitle)
+      .map((manual) => buildPermitManualViewModel(manual, t))
     show(ctx, deps, 'damrongtham/permission/public', {title: t('manual.many'), crumbs: [], manuals: all})
   })
 }
 
 const manualList = (deps: Deps) =>
-  plainList(deps, {
+  defineSimpleListPage(deps, {
     path: manualsPath,
     messages: 'manual',
     allows: (ability) => canSome(ability, 'read', permitManualSubject),
     async items({ability, t}) {
       const rows = await permitManuals.all(deps.db, ability).where('state', '<>', 'replaced').execute()
       return rows.sort(byTitle).map((row) => ({
-        href: manualPath(row.id),
+        href: permitManualPath(row.id),
         name: row.title,
         under: row.agency,
         days: String(row.days),
@@ -119,13 +127,13 @@ const manualList = (deps: Deps) =>
 async function showManual(ctx: Ctx, deps: Deps): Promise<void> {
   const manual = await loadById(deps, permitManuals, 'read')(ctx)
   const t = translatorFor(ctx)
-  const path = manualPath(manual.id)
+  const path = permitManualPath(manual.id)
   const canEdit = can(ctx.state.caller.ability, 'edit', permitManualSubject, manual)
   const acceptsRequests = canEdit && manual.state === 'current'
   const withdrawal = {action: `${path}/withdrawal`, label: t('manual.withdraw'), what: t('manual.withdrawWhat')}
-  const editions = await listManualEditions(deps.db, manual.firstId ?? manual.id)
+  const editions = await listPermitManualEditions(deps.db, manual.firstId ?? manual.id)
   show(ctx, deps, 'damrongtham/permission/manual', {
-    ...manualModel(manual, t),
+    ...buildPermitManualViewModel(manual, t),
     ...pageHead(manual.title, ...manualCrumbs(t)),
     badge: manualBadge(manual, t),
     receive: acceptsRequests ? `${path}/request` : null,
@@ -134,7 +142,7 @@ async function showManual(ctx: Ctx, deps: Deps): Promise<void> {
     everybody: publicManualsPath,
     editions: editions.map(({id, edition, publishedOn, recordedByName}) => ({
       label: t('manual.published', {edition, day: publishedOn}),
-      href: id === manual.id ? null : manualPath(id),
+      href: id === manual.id ? null : permitManualPath(id),
       by: recordedByName,
     })),
   })

@@ -1,14 +1,25 @@
 import {assertUnchanged, type Deps, hasChangedFields, type Reader, type Tx} from '#core'
-import {conflict, newId, seal} from '#lib'
+import {conflict, encryptFieldText, newId} from '#lib'
 import {findRootUnitId} from '#modules/compliance'
 import {lockProvince} from '#modules/personnel'
 import {archiveIssuedDocument} from '#services/documents'
 import {addDays, fiscalYearOf} from '#thai'
 import type {RequestState} from '#web'
-import {loadCounterDeadlines} from '../counter/law.ts'
-import {requireNamedEntry, type StepWithdrawal, stepAndLaterSteps, type TakenStep, takeStep} from '../counter/step.ts'
+import {loadServiceCounterDeadlines} from '../counter/law.ts'
+import {
+  type CaseStepWithdrawalInput,
+  type CompletedCaseStep,
+  listChosenAndLaterSteps,
+  requireOwnProperty,
+  runCaseStep,
+} from '../counter/step.ts'
 import {readPermitRecordsStartDate} from './explanations.ts'
-import type {DelayCorrectionInput, ManualInput, PermitCorrectionInput, PermitRequestInput} from './permission.fields.ts'
+import type {
+  DelayCorrectionInput,
+  PermitCorrectionInput,
+  PermitManualInput,
+  PermitRequestInput,
+} from './permission.fields.ts'
 import {permitTemplates} from './permission.papers.ts'
 import {permitSteps} from './permission.steps.ts'
 import {
@@ -43,7 +54,7 @@ export async function receivePermitRequest(
   const row = {
     ...{unitId, fiscalYear, manualId, applicant, receivedOn},
     number: await nextPermitRequestNumber(tx.db, unitId, fiscalYear),
-    contactSealed: seal(deps.keys, applicantEncryptionPurpose(id), contact),
+    contactSealed: encryptFieldText(deps.keys, applicantEncryptionPurpose(id), contact),
     gaps: JSON.stringify(gaps),
     lacking: JSON.stringify(gaps),
     ...(gaps.length > 0
@@ -59,7 +70,7 @@ export async function loadPermitCase(deps: Deps, db: Reader, request: PermitRequ
   const [manual, delays, law, recordsBeginOn] = await Promise.all([
     loadPermitManual(db, request.manualId),
     listPermitDelays(db, [request.id]),
-    loadCounterDeadlines(deps, db),
+    loadServiceCounterDeadlines(deps, db),
     readPermitRecordsStartDate(deps, db, [request]),
   ])
   return {request, manual, delays, law, recordsBeginOn, today: deps.clock.today()}
@@ -77,10 +88,10 @@ export async function recordPermitStep(
   body: RequestState['body'],
 ): Promise<void> {
   const it = await loadPermitCase(deps, tx.db, await permitRequests.lockForUpdate(tx, id, 'edit', null))
-  await takeStep(tx, deps, requireNamedEntry(permitSteps, name), {...it, today: tx.today}, it.request.version, body)
+  await runCaseStep(tx, deps, requireOwnProperty(permitSteps, name), {...it, today: tx.today}, it.request.version, body)
 }
 
-type RequestStep = TakenStep & {changes?: Partial<PermitRequestTable>; delay?: PermitDelayTable}
+type RequestStep = CompletedCaseStep & {changes?: Partial<PermitRequestTable>; delay?: PermitDelayTable}
 
 const stepByDecision = {granted: 'decision', refused: 'decision', returned: 'return', withdrawn: 'withdrawal'}
 
@@ -123,9 +134,9 @@ async function lockRequest(tx: Tx, id: string, version: number | null): Promise<
  */
 export const permitStepWithdrawal = permitRequests.withdrawal({
   lock: lockRequest,
-  async apply(tx, request, {step, reason}: StepWithdrawal, {deps}) {
+  async apply(tx, request, {step, reason}: CaseStepWithdrawalInput, {deps}) {
     const more = {unitId: request.unitId, reason}
-    const later = stepAndLaterSteps(listRecordedPermitSteps(await loadPermitCase(deps, tx.db, request)), step)
+    const later = listChosenAndLaterSteps(listRecordedPermitSteps(await loadPermitCase(deps, tx.db, request)), step)
     // No other step depends on a delay letter, so it is withdrawn alone.
     const steps = later[0]?.delay ? later.slice(0, 1) : later.toReversed()
     for (const {delay} of steps)
@@ -161,7 +172,7 @@ export const permitRequestCorrection = permitRequests.correction({
         fiscalYear,
         number: await nextPermitRequestNumber(tx.db, unitId, fiscalYear),
       }),
-      ...(contact && {contactSealed: seal(deps.keys, applicantEncryptionPurpose(id), contact)}),
+      ...(contact && {contactSealed: encryptFieldText(deps.keys, applicantEncryptionPurpose(id), contact)}),
     }
     await permitRequests.change(tx, request, changes, 'corrected', {reason})
     await archiveIssuedDocument(tx, deps, permitTemplates.note, id, {on: input.receivedOn, reason, isSamePaper: true})
@@ -192,7 +203,7 @@ export const permitDelayCorrection = permitDelays.correction({
  * Publishes the first edition of a citizens' manual.
  * @returns the manual's ID
  */
-export async function publishManual(tx: Tx, input: ManualInput): Promise<string> {
+export async function publishPermitManual(tx: Tx, input: PermitManualInput): Promise<string> {
   const unitId = (await findRootUnitId(tx.db)) ?? ''
   const row = {...input, unitId, edition: 1, state: 'current', publishedOn: tx.today} as const
   return permitManuals.add(tx, 'edit', row, 'published')
@@ -203,7 +214,7 @@ export async function publishManual(tx: Tx, input: ManualInput): Promise<string>
  * @returns the ID of the current edition
  * @throws Refusal conflict
  */
-export async function reviseManual(tx: Tx, id: string, input: ManualInput): Promise<string> {
+export async function reviseManual(tx: Tx, id: string, input: PermitManualInput): Promise<string> {
   const old = await permitManuals.lockForUpdate(tx, id, 'edit', null)
   if (old.state === 'replaced') throw conflict('manual.replaced')
   if (old.state === 'current' && !hasChangedFields(old, input)) return id
@@ -212,7 +223,7 @@ export async function reviseManual(tx: Tx, id: string, input: ManualInput): Prom
   return permitManuals.add(tx, null, {...input, ...edition, state: 'current', publishedOn: tx.today}, 'published')
 }
 
-export async function withdrawManual(tx: Tx, id: string): Promise<void> {
+export async function withdrawPermitManual(tx: Tx, id: string): Promise<void> {
   const manual = await permitManuals.lockForUpdate(tx, id, 'edit', null)
   if (manual.state !== 'current') throw conflict('manual.notCurrent')
   await permitManuals.change(tx, manual, {state: 'withdrawn'}, 'withdrawn')

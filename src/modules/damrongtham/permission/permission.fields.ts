@@ -1,8 +1,8 @@
 // The form fields for a citizens' manual and for a permit application.
 
-import {dutyRoundField} from '#modules/compliance'
+import {recurringDutyRoundField} from '#modules/compliance'
 import type {Day} from '#thai'
-import {correctionReason, field, type Input, plainOptions} from '#web'
+import {correctionReason, field, type Input, toUntranslatedOptions} from '#web'
 import {multipleChoiceSchema, requiredLineList} from '#web/fields'
 import {boundedActionDateField, counterLetterNumberField, longTextField} from '../counter/step.ts'
 
@@ -23,7 +23,7 @@ export const manualFields = {
   days: field.integer(1, 730, {help: true}),
   fee: field.money({zero: true}, {help: true}),
 }
-export type ManualInput = Input<typeof manualFields>
+export type PermitManualInput = Input<typeof manualFields>
 
 /** Builds the fields for a new permit application. `documents` are the documents that the manual requires. */
 export const permitRequestFields = (documents: string[], today: Day | null) => ({
@@ -31,7 +31,7 @@ export const permitRequestFields = (documents: string[], today: Day | null) => (
   contact: field.textarea(500, {rows: 2, help: true}),
   receivedOn: boundedActionDateField(null, today),
   papers: field.custom(
-    {kind: 'checkboxes', options: plainOptions(documents), help: true},
+    {kind: 'checkboxes', options: toUntranslatedOptions(documents), help: true},
     multipleChoiceSchema(documents),
   ),
   supplyBy: field.plannedDay({optional: true, help: true}),
@@ -59,7 +59,7 @@ export const delayCorrectionFields = {
   why: longTextField({}),
   expectedOn: field.date({optional: true}),
   explainedOn: field.actDay(),
-  roundCountsFrom: dutyRoundField,
+  roundCountsFrom: recurringDutyRoundField,
   letter: counterLetterNumberField,
   reason: correctionReason,
 }

@@ -1,5 +1,5 @@
 import type {Translate} from '#core'
-import {type Keys, unseal} from '#lib'
+import {decryptFieldText, type Keys} from '#lib'
 import {formatBaht, formatDay, type Lang} from '#thai'
 import {buildPendingDeadlinesCallout} from '../counter/law.ts'
 import {availableStepLinks, correctionPaths} from '../counter/step.ts'
@@ -7,18 +7,18 @@ import {matterNumber} from '../matter/matter.ts'
 import {permitSteps} from './permission.steps.ts'
 import {
   applicantEncryptionPurpose,
-  delayCorrectionPath,
   hasResultLetter,
   listPermitDeadlines,
-  manualPath,
   manualsPath,
   type PermitCase,
   parseJsonStringList,
+  permitDelayCorrectionPath,
+  permitManualPath,
   permitRequestBadge,
   permitRequestPath,
   permitRequestsPath,
 } from './permission.ts'
-import type {ManualTable, PermitRequestTable} from './tables.ts'
+import type {PermitManualTable, PermitRequestTable} from './tables.ts'
 
 export const permitListCrumb = (t: Translate) => ({label: t('permission.many'), href: permitRequestsPath})
 
@@ -29,11 +29,11 @@ export const buildPermitTabs = (current: 'open' | 'ended' | 'manuals', t: Transl
   ),
 })
 
-export const formatManualFee = ({fee}: ManualTable, t: Translate): string =>
+export const formatManualFee = ({fee}: PermitManualTable, t: Translate): string =>
   fee === 0 ? t('manual.free') : `${formatBaht(fee)} ${t('form.moneyUnit')}`
 
 /** Builds the view model of a citizens' manual, with only its public information. */
-export const manualModel = (manual: ManualTable, t: Translate) => ({
+export const buildPermitManualViewModel = (manual: PermitManualTable, t: Translate) => ({
   name: manual.title,
   steps: parseJsonStringList(manual.steps),
   papers: parseJsonStringList(manual.papers),
@@ -51,7 +51,7 @@ export const manualModel = (manual: ManualTable, t: Translate) => ({
 /** Decrypts the applicant's contact details. Returns null if they were encrypted with a different key file. */
 function decryptContact(keys: Keys, {id, contactSealed}: PermitRequestTable): string | null {
   try {
-    return unseal(keys, applicantEncryptionPurpose(id), contactSealed)
+    return decryptFieldText(keys, applicantEncryptionPurpose(id), contactSealed)
   } catch {
     return null
   }
@@ -89,7 +89,7 @@ export function permitRequestPage(
     badge: permitRequestBadge(request, today, t),
     manual: {
       label: t('manual.ofEdition', {title: manual.title, edition: manual.edition}),
-      href: manualPath(manual.id),
+      href: permitManualPath(manual.id),
     },
     due: buildPendingDeadlinesCallout(listPermitDeadlines(it), today, t),
     next: links.filter(({next}) => next),
@@ -106,7 +106,7 @@ export function permitRequestPage(
     })),
     papers: [documentLink('note'), ...(hasResultLetter(request) ? [documentLink('result')] : [])],
     delays: delays.map(({id, explainedOn, why}, at) => ({
-      correct: keeps ? delayCorrectionPath(request.id, id) : null,
+      correct: keeps ? permitDelayCorrectionPath(request.id, id) : null,
       explainedOn,
       why,
       papers: [documentLink('delay', `?round=${at + 1}`)],

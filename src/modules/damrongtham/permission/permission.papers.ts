@@ -6,13 +6,13 @@ import {headingBlock, textBlock} from '#services/approvals'
 import {archiveIssuedDocument, type DocumentTemplate, unarchivedDocumentsQuery} from '#services/documents'
 import {formatBaht} from '#thai'
 import {
-  buildCounterDocument,
   buildCounterLetters,
-  type CounterDocumentPart,
+  buildServiceCounterDocument,
   counterDocumentView,
+  formatLongThaiDocumentDate,
   labelledValuesBlock,
-  longDay,
   numberedParagraphs,
+  type ServiceCounterDocumentPart,
 } from '../counter/paper.ts'
 import {assertSignedBetween, letterNumberingReason} from '../letters/numbering.ts'
 import {matterNumber} from '../matter/matter.ts'
@@ -26,7 +26,7 @@ import {
 } from './permission.store.ts'
 import {hasResultLetter, parseJsonStringList, permitRequestPath, permitRequestSubject} from './permission.ts'
 import {buildPermitDelayLetters, buildPermitResultLetter} from './permission.wording.ts'
-import type {ManualTable, PermitRequestTable} from './tables.ts'
+import type {PermitManualTable, PermitRequestTable} from './tables.ts'
 
 const documentContext = (request: PermitRequestTable) => ({
   unitId: request.unitId,
@@ -47,7 +47,7 @@ async function requireEditable(db: Reader, {ability, actor}: Caller, id: string)
 
 const noFurtherDocumentsText = 'เจ้าหน้าที่จะไม่เรียกเอกสารหรือหลักฐานอื่นเพิ่มเติมอีก'
 
-function buildReceiptNote(request: PermitRequestTable, manual: ManualTable): [CounterDocumentPart] {
+function buildReceiptNote(request: PermitRequestTable, manual: PermitManualTable): [ServiceCounterDocumentPart] {
   const {applicant, receivedOn, supplyBy, dueOn} = request
   const gaps = parseJsonStringList(request.gaps)
   const brought = parseJsonStringList(manual.papers).filter((document) => !gaps.includes(document))
@@ -63,7 +63,9 @@ function buildReceiptNote(request: PermitRequestTable, manual: ManualTable): [Co
           // The receipt normally cites the edition of the citizens' manual. Omit the citation if that edition was
           // published after the application was received, which can happen when staff enter an old application.
           คู่มือสำหรับประชาชน:
-            manual.publishedOn > receivedOn ? null : `ฉบับที่ ${manual.edition} ประกาศเมื่อ ${longDay(manual.publishedOn)}`,
+            manual.publishedOn > receivedOn
+              ? null
+              : `ฉบับที่ ${manual.edition} ประกาศเมื่อ ${formatLongThaiDocumentDate(manual.publishedOn)}`,
           ระยะเวลา: `${manual.days} วัน นับแต่เอกสารครบถ้วน`,
           ค่าธรรมเนียม: manual.fee === 0 ? 'ไม่มี' : `${formatBaht(manual.fee)} บาท`,
         }),
@@ -73,12 +75,12 @@ function buildReceiptNote(request: PermitRequestTable, manual: ManualTable): [Co
               headingBlock('เอกสารที่ยังขาดหรือต้องแก้ไข'),
               ...numberedParagraphs(gaps),
               textBlock(
-                `โปรดยื่นภายในวันที่ ${longDay(supplyBy)} มิฉะนั้นจะคืนคำขอ เมื่อยื่นครบตามบันทึกนี้แล้ว ${noFurtherDocumentsText}`,
+                `โปรดยื่นภายในวันที่ ${formatLongThaiDocumentDate(supplyBy)} มิฉะนั้นจะคืนคำขอ เมื่อยื่นครบตามบันทึกนี้แล้ว ${noFurtherDocumentsText}`,
               ),
             ]
           : [
               textBlock(
-                `คำขอและเอกสารครบถ้วน กำหนดพิจารณาแล้วเสร็จภายในวันที่ ${longDay(dueOn ?? receivedOn)} และ${noFurtherDocumentsText}`,
+                `คำขอและเอกสารครบถ้วน กำหนดพิจารณาแล้วเสร็จภายในวันที่ ${formatLongThaiDocumentDate(dueOn ?? receivedOn)} และ${noFurtherDocumentsText}`,
               ),
             ]),
       ],
@@ -96,7 +98,7 @@ const noteTemplate: DocumentTemplate = {
   async draw(deps, db, id) {
     const request = await permitRequestById(db, id)
     return request
-      ? buildCounterDocument(
+      ? buildServiceCounterDocument(
           deps,
           db,
           documentContext(request),

@@ -1,6 +1,6 @@
 import {can, canSome, type Deps, type Reader, type Translate} from '#core'
 import {conflict, idPattern, notFound, orNotFound} from '#lib'
-import {buildDutyRoundSelect, dutyRoundField} from '#modules/compliance'
+import {buildUnfulfilledDutyRoundDropdown, recurringDutyRoundField} from '#modules/compliance'
 import {showDestroyedRecord} from '#services/disposal'
 import {showIssuedDocument} from '#services/documents'
 import {loadTimeline} from '#services/history'
@@ -25,18 +25,18 @@ import {
 } from '#web'
 import {buildFieldError} from '#web/fields'
 import {
+  buildCaseStepFormOptions,
   buildCompletedStepOptions,
   correctionPaths,
   describeStepWithdrawalEffects,
-  requireNamedEntry,
-  stepForm,
+  requireOwnProperty,
   stepWithdrawalFields,
   validateDateOrder,
 } from '../counter/step.ts'
-import {correctionPage} from '../desk/matter-form.ts'
+import {buildCorrectionFormLabels} from '../desk/matter-form.ts'
 import {matterNumber} from '../matter/matter.ts'
 import {listDelayExplanationDeadlines} from './explanations.ts'
-import {manualRoutes} from './manual.routes.ts'
+import {permitManualRoutes} from './manual.routes.ts'
 import {
   listRecordedPermitSteps,
   loadPermitCase,
@@ -58,18 +58,18 @@ import {
   permitRequests,
 } from './permission.store.ts'
 import {
-  delayCorrectionPath,
   listPermitDeadlines,
-  manualPath,
   manualsPath,
   type PermitCase,
   parseJsonStringList,
+  permitDelayCorrectionPath,
+  permitManualPath,
   permitRequestBadge,
   permitRequestPath,
   permitRequestSubject,
   permitRequestsPath,
 } from './permission.ts'
-import type {ManualTable, PermitRequestTable} from './tables.ts'
+import type {PermitManualTable, PermitRequestTable} from './tables.ts'
 
 const requestRoute = permitRequestPath(':id')
 const pageSize = 50
@@ -88,7 +88,8 @@ function requestFormRoutes(router: Routes, deps: Deps): void {
   })
   const paths = correctionPaths(requestRoute)
   const shared = {
-    page: (request: PermitRequestTable, t: Translate) => correctionPage('correct', 'papers', request.applicant, t),
+    page: (request: PermitRequestTable, t: Translate) =>
+      buildCorrectionFormLabels('correct', 'papers', request.applicant, t),
     async follows(db: Reader, request: PermitRequestTable, t: Translate) {
       const it = await loadPermitCase(deps, db, (await permitRequestById(db, request.id)) ?? request)
       return [
@@ -103,7 +104,7 @@ function requestFormRoutes(router: Routes, deps: Deps): void {
     ...withdrawalForm(deps, permitStepWithdrawal),
     fields: stepWithdrawalFields,
     widgets: ({it}, t) => buildCompletedStepOptions(listRecordedPermitSteps(it), t),
-    page: (request, t) => correctionPage('withdraw', 'steps', request.applicant, t),
+    page: (request, t) => buildCorrectionFormLabels('withdraw', 'steps', request.applicant, t),
   })
   form('correction', {
     path: paths.correct,
@@ -132,7 +133,7 @@ function requestFormRoutes(router: Routes, deps: Deps): void {
     ],
   })
   form('delay', {
-    path: delayCorrectionPath(':id', ':delay'),
+    path: permitDelayCorrectionPath(':id', ':delay'),
     async load(ctx: Ctx) {
       const request = await load(ctx)
       const entry = orNotFound(request.it.delays.find(({id}) => id === ctx.params.delay))
@@ -146,14 +147,14 @@ function requestFormRoutes(router: Routes, deps: Deps): void {
       method === 'POST' && state.body.roundCountsFrom === undefined
         ? {
             roundCountsFrom: field.withSchema(
-              dutyRoundField,
-              dutyRoundField.schema.transform(() => entry.roundCountsFrom),
+              recurringDutyRoundField,
+              recurringDutyRoundField.schema.transform(() => entry.roundCountsFrom),
             ),
           }
         : {},
     widgets({it, entry}, t) {
       const otherLetters = it.delays.filter(({id}) => id !== entry.id)
-      return buildDutyRoundSelect(
+      return buildUnfulfilledDutyRoundDropdown(
         listDelayExplanationDeadlines({...it, delays: otherLetters}),
         t,
         entry.roundCountsFrom,
@@ -175,27 +176,27 @@ function requestFormRoutes(router: Routes, deps: Deps): void {
       return {
         ...request,
         name,
-        step: requireNamedEntry(permitSteps, name),
+        step: requireOwnProperty(permitSteps, name),
         it: await loadPermitCase(deps, deps.db, request),
       }
     },
-    ...stepForm<PermitCase>(deps, 'permission', recordPermitStep),
-    widgets: ({it}, t) => buildDutyRoundSelect(listDelayExplanationDeadlines(it), t),
+    ...buildCaseStepFormOptions<PermitCase>(deps, 'permission', recordPermitStep),
+    widgets: ({it}, t) => buildUnfulfilledDutyRoundDropdown(listDelayExplanationDeadlines(it), t),
     version: ({version}) => version,
   })
 }
 
 export function permitRoutes(router: Routes, deps: Deps): void {
-  manualRoutes(router, deps)
+  permitManualRoutes(router, deps)
   listRoutes(router, deps, {path: permitRequestsPath, page: (ctx) => loadList(ctx, deps)})
   router.get(requestRoute, (ctx) => showRequest(ctx, deps))
   router.get(`${requestRoute}/papers/:paper`, (ctx) => showDocument(ctx, deps))
-  formGroup<ManualTable>(router, deps, {
+  formGroup<PermitManualTable>(router, deps, {
     messages: 'permission',
     keyOf: () => 'permission.receive',
-    above: ({id, title}, t) => [permitListCrumb(t), {label: title, href: manualPath(id)}],
+    above: ({id, title}, t) => [permitListCrumb(t), {label: title, href: permitManualPath(id)}],
   })('receive', {
-    path: `${manualPath(':id')}/request`,
+    path: `${permitManualPath(':id')}/request`,
     load: loadById(deps, permitManuals, 'edit'),
     requireOpen({state}) {
       if (state !== 'current') throw conflict('manual.notCurrent')
@@ -290,7 +291,7 @@ async function showRequest(ctx: Ctx, deps: Deps): Promise<void> {
 async function showDocument(ctx: Ctx, deps: Deps): Promise<void> {
   const {id, destroyedOn} = await loadById(deps, permitRequests, 'read')(ctx)
   if (destroyedOn) throw notFound()
-  const form = requireNamedEntry(permitTemplates, ctx.params.paper)
+  const form = requireOwnProperty(permitTemplates, ctx.params.paper)
   const subjectId =
     form === permitTemplates.delay
       ? (await listPermitDelays(deps.db, [id]))[Number(parseQueryParams(ctx).round) - 1]?.id

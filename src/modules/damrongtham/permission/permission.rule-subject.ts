@@ -3,10 +3,10 @@ import {type RuleSubject, readFilteredBatch, recurringDutyDateFields, type Subje
 import {pluckIds} from '#lib'
 import {loadRecordStartDates} from '#modules/compliance'
 import {type Day, daysBetween} from '#thai'
-import {counterRules, loadCounterDeadlines} from '../counter/law.ts'
+import {loadServiceCounterDeadlines, serviceCounterRuleIds} from '../counter/law.ts'
 import {matterNumber} from '../matter/matter.ts'
 import {listRequiredDelayExplanations} from './explanations.ts'
-import {listPermitDelays, loadManualAgencyIds, loadPermitRequestsForRuleCheck} from './permission.store.ts'
+import {listPermitDelays, loadPermitRequestsForRuleCheck, mapPermitManualsToAgencies} from './permission.store.ts'
 import {permitRequestSubject} from './permission.ts'
 import {findFormToFixPermitBreach} from './resolving-forms.ts'
 
@@ -50,7 +50,7 @@ export const permitRuleSubject: RuleSubject = {
     )
     if (rows.length === 0) return []
     const timing = {
-      law: await loadCounterDeadlines(deps, db),
+      law: await loadServiceCounterDeadlines(deps, db),
       today: on ?? deps.clock.today(),
       recordsBeginOn: (await loadRecordStartDates(deps, subject.name, on)).named,
     }
@@ -59,7 +59,7 @@ export const permitRuleSubject: RuleSubject = {
       delays.filter(({explainedOn}) => on === null || explainedOn <= on),
       ({requestId}) => requestId,
     )
-    const agencies = await loadManualAgencyIds(
+    const agencies = await mapPermitManualsToAgencies(
       db,
       rows.map(({manualId}) => manualId),
     )
@@ -74,7 +74,11 @@ export const permitRuleSubject: RuleSubject = {
         label: `คำขอที่ ${matterNumber(row)}`,
         facts: {completeOn, dueByManualOn: dueOn, decidedOn, toldOn, ...explained},
         occurrences: {
-          [counterRules.delay]: listRequiredDelayExplanations({...timing, request: row, delays: letters.get(id) ?? []}),
+          [serviceCounterRuleIds.delay]: listRequiredDelayExplanations({
+            ...timing,
+            request: row,
+            delays: letters.get(id) ?? [],
+          }),
         },
       }
     })

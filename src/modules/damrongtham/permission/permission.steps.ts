@@ -1,10 +1,10 @@
 // The processing steps of a permit application after its receipt. No step can request a document that the note of
 // receipt did not list as missing.
 
-import {dutyRoundField, preselectDutyRoundFromQuery} from '#modules/compliance'
+import {preselectDutyRoundFromQuery, recurringDutyRoundField} from '#modules/compliance'
 import {archiveIssuedDocument} from '#services/documents'
 import {addDays} from '#thai'
-import {field, plainOptions} from '#web'
+import {field, toUntranslatedOptions} from '#web'
 import {buildFieldError, multipleChoiceSchema} from '#web/fields'
 import {
   boundedActionDateField,
@@ -30,7 +30,7 @@ const documentsStep = step({
   offered: ({request}) => request.state === 'incomplete' && 'next',
   fields: ({request, today}) => ({
     brought: field.custom(
-      {kind: 'checkboxes', options: plainOptions(parseJsonStringList(request.lacking))},
+      {kind: 'checkboxes', options: toUntranslatedOptions(parseJsonStringList(request.lacking))},
       multipleChoiceSchema(parseJsonStringList(request.lacking)).refine(
         ({length}) => length > 0,
         'form.choiceRequired',
@@ -67,7 +67,7 @@ const delayStep = step({
     why: longTextField({}),
     expectedOn: optionalBoundedDateField(request.dueOn, null),
     explainedOn: boundedActionDateField(request.dueOn, request.decidedOn ?? today),
-    roundCountsFrom: dutyRoundField,
+    roundCountsFrom: recurringDutyRoundField,
     letter: counterLetterNumberField,
   }),
   values: ({request, today}) => ({explainedOn: request.decidedOn ? null : today}),

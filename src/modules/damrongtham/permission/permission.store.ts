@@ -4,14 +4,14 @@ import {
   buildNameLookup,
   entity,
   type Reader,
-  type RecordBatch,
+  type RecordBatchSelector,
   readBatch,
   rowById,
   visible,
   withEvents,
 } from '#core'
 import {matterNumber} from '../matter/matter.ts'
-import {manualPath, permitManualSubject, permitRequestPath, permitRequestSubject} from './permission.ts'
+import {permitManualPath, permitManualSubject, permitRequestPath, permitRequestSubject} from './permission.ts'
 import type {} from './tables.ts'
 
 declare module '#core' {
@@ -37,7 +37,7 @@ export const permitManuals = entity('permissionManual', {
   page: {
     label: 'manual.one',
     messages: 'manual',
-    href: manualPath,
+    href: permitManualPath,
     abilities: defineCentreAbilities(permitManualSubject),
   },
 })
@@ -65,13 +65,13 @@ export const permitDelays = withEvents('permissionDelay', {
 })
 
 /** Lists the current citizens' manuals. They are public, so no permission is checked. */
-export const listCurrentManuals = (db: Reader) =>
+export const listCurrentPermitManuals = (db: Reader) =>
   db.selectFrom('permissionManual').selectAll().where('state', '=', 'current').execute()
 
 export const loadPermitManual = (db: Reader, id: string) =>
   db.selectFrom('permissionManual').selectAll().where('id', '=', id).executeTakeFirstOrThrow()
 
-export const listManualEditions = (db: Reader, firstId: string) =>
+export const listPermitManualEditions = (db: Reader, firstId: string) =>
   db
     .selectFrom('permissionManual')
     .selectAll()
@@ -143,7 +143,7 @@ export async function listOpenPermitRequests(db: Reader, ability: Ability) {
   return rows.map((request) => ({request, delays: of.get(request.id) ?? []}))
 }
 
-export function loadPermitRequestsForRuleCheck(db: Reader, which: RecordBatch) {
+export function loadPermitRequestsForRuleCheck(db: Reader, which: RecordBatchSelector) {
   const all = db
     .selectFrom('permissionRequest')
     .selectAll()
@@ -152,7 +152,7 @@ export function loadPermitRequestsForRuleCheck(db: Reader, which: RecordBatch) {
 }
 
 /** Maps each manual's ID to the unit ID of its licensing agency, if a registered unit has that agency's name. */
-export async function loadManualAgencyIds(db: Reader, ids: readonly string[]): Promise<Map<string, string>> {
+export async function mapPermitManualsToAgencies(db: Reader, ids: readonly string[]): Promise<Map<string, string>> {
   const rows = await db
     .selectFrom('permissionManual as manual')
     .innerJoin('unit', 'unit.name', 'manual.agency')

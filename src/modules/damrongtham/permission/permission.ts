@@ -5,24 +5,24 @@ import type {Day} from '#thai'
 import type {DueAction} from '../counter/law.ts'
 import {deskPath} from '../matter/matter.ts'
 import {nextExplanationDueDate, type PermitTimeline} from './explanations.ts'
-import type {ManualTable, PermitRequestTable} from './tables.ts'
+import type {PermitManualTable, PermitRequestTable} from './tables.ts'
 
 export const permitRequestSubject = 'PermissionRequest'
 export const permitManualSubject = 'PermissionManual'
 
 export const permitRequestsPath = `${deskPath}/permissions`
 export const permitRequestPath = (id: string): string => `${permitRequestsPath}/requests/${id}`
-export const delayCorrectionPath = (id: string, delayId: string): string =>
+export const permitDelayCorrectionPath = (id: string, delayId: string): string =>
   `${permitRequestPath(id)}/delays/${delayId}/correction`
 export const manualsPath = `${permitRequestsPath}/manuals`
-export const manualPath = (id: string): string => `${manualsPath}/${id}`
+export const permitManualPath = (id: string): string => `${manualsPath}/${id}`
 export const publicManualsPath = '/tell/manuals'
 
 export const parseJsonStringList = (json: string): string[] => readJson<string[]>(json)
 
 export const applicantEncryptionPurpose = (requestId: string): string => `applicant ${requestId}`
 
-export type PermitCase = PermitTimeline & {manual: ManualTable}
+export type PermitCase = PermitTimeline & {manual: PermitManualTable}
 
 export const hasResultLetter = ({toldOn, decision}: PermitRequestTable): boolean =>
   toldOn !== null && decision !== 'withdrawn' && decision !== 'mistaken'

@@ -1,17 +1,17 @@
 // The default wording of the letters that give a permit application's result or explain its delay.
 import {linesToBlocks} from '#services/approvals'
-import {type CounterLetters, longDay, numberedParagraphs} from '../counter/paper.ts'
+import {type CounterLetters, formatLongThaiDocumentDate, numberedParagraphs} from '../counter/paper.ts'
 import {matterNumber} from '../matter/matter.ts'
 import {hasResultLetter, parseJsonStringList} from './permission.ts'
-import type {ManualTable, PermitDelayTable, PermitRequestTable} from './tables.ts'
+import type {PermitDelayTable, PermitManualTable, PermitRequestTable} from './tables.ts'
 
 const requestReferenceText = 'คำขอที่ {เลขที่คำขอ} เรื่อง {เรื่องที่ขอ} เมื่อวันที่ {วันที่ยื่นคำขอ} ซึ่ง{หน่วยงานผู้พิจารณา}เป็นผู้พิจารณา'
 const appealNoticeText = 'หากไม่เห็นด้วย ท่านอาจอุทธรณ์ตามกฎหมายว่าด้วยวิธีปฏิบัติราชการทางปกครอง หรือยื่นคำขอใหม่ได้'
 
-const requestFacts = (request: PermitRequestTable, {title, agency}: ManualTable) => ({
+const requestFacts = (request: PermitRequestTable, {title, agency}: PermitManualTable) => ({
   เลขที่คำขอ: matterNumber(request),
   เรื่องที่ขอ: title,
-  วันที่ยื่นคำขอ: longDay(request.receivedOn),
+  วันที่ยื่นคำขอ: formatLongThaiDocumentDate(request.receivedOn),
   หน่วยงานผู้พิจารณา: agency,
   ผู้ยื่นคำขอ: request.applicant,
 })
@@ -27,7 +27,7 @@ const decidedText = `
   {เหตุผลหรือเงื่อนไข}
   จึงเรียนมาเพื่อทราบ`
 
-export function buildPermitResultLetter(request: PermitRequestTable, manual: ManualTable): CounterLetters | null {
+export function buildPermitResultLetter(request: PermitRequestTable, manual: PermitManualTable): CounterLetters | null {
   const {decision, decidedOn, toldOn, grounds, supplyBy} = request
   if (!toldOn || !decidedOn || !hasResultLetter(request)) return null
   const head = {on: toldOn, to: request.applicant, letter: request.letter}
@@ -38,7 +38,7 @@ export function buildPermitResultLetter(request: PermitRequestTable, manual: Man
       heads: [{...head, title: 'คืนคำขอ'}],
       shipped: returnedText,
       required: {
-        กำหนดยื่นเอกสาร: longDay(supplyBy ?? decidedOn),
+        กำหนดยื่นเอกสาร: formatLongThaiDocumentDate(supplyBy ?? decidedOn),
         เอกสารที่ขาด: numberedParagraphs(parseJsonStringList(request.lacking)),
       },
     }
@@ -48,7 +48,7 @@ export function buildPermitResultLetter(request: PermitRequestTable, manual: Man
     heads: [{...head, title: 'แจ้งผลการพิจารณาคำขอ'}],
     shipped: isGranted ? decidedText : `${decidedText} ${appealNoticeText}`,
     required: {
-      วันที่พิจารณาแล้วเสร็จ: longDay(decidedOn),
+      วันที่พิจารณาแล้วเสร็จ: formatLongThaiDocumentDate(decidedOn),
       ผลการพิจารณา: isGranted ? 'อนุญาต' : 'ไม่อนุญาต',
       เหตุผลหรือเงื่อนไข: linesToBlocks(grounds),
     },
@@ -65,7 +65,7 @@ const delayText = `
 
 export function buildPermitDelayLetters(
   request: PermitRequestTable,
-  manual: ManualTable,
+  manual: PermitManualTable,
   delay: PermitDelayTable,
 ): CounterLetters {
   const {explainedOn: on, letter, why, expectedOn} = delay
@@ -78,9 +78,9 @@ export function buildPermitDelayLetters(
     ],
     shipped: delayText,
     required: {
-      วันครบกำหนด: longDay(request.dueOn ?? on),
+      วันครบกำหนด: formatLongThaiDocumentDate(request.dueOn ?? on),
       เหตุที่ล่าช้า: why,
-      กำหนดที่คาดว่าจะแล้วเสร็จ: expectedOn ? `คาดว่าจะแล้วเสร็จภายในวันที่ ${longDay(expectedOn)}` : '',
+      กำหนดที่คาดว่าจะแล้วเสร็จ: expectedOn ? `คาดว่าจะแล้วเสร็จภายในวันที่ ${formatLongThaiDocumentDate(expectedOn)}` : '',
     },
     optional: requestFacts(request, manual),
   }

@@ -2,7 +2,7 @@ import type {Day} from '#thai'
 
 declare module '#core' {
   interface Database {
-    permissionManual: ManualTable
+    permissionManual: PermitManualTable
     permissionRequest: PermitRequestTable
     permissionDelay: PermitDelayTable
   }
@@ -11,7 +11,7 @@ declare module '#core' {
 type Recorded = {id: string; recordedAt: string; recordedByName: string}
 
 /** One edition of a citizens' manual. The text of an edition never changes. */
-export type ManualTable = Recorded & {
+export type PermitManualTable = Recorded & {
   unitId: string
   /** The ID of the manual's first edition, or null if this is the first edition. */
   firstId: string | null

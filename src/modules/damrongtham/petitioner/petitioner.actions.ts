@@ -6,7 +6,7 @@ import {
   type FileTable,
   filesOfRecord,
   filesOfRecords,
-  hasNeutralName,
+  hasAnonymisedFileName,
   readFilesAsUploads,
   storeFile,
 } from '#services/files'
@@ -133,7 +133,7 @@ async function makeCleanCopy({db}: Tx, keys: Keys, file: FileTable) {
   try {
     const uploads = await Array.fromAsync(readFilesAsUploads({db, keys}, [file]))
     const [copy] = (await cleanUploads(uploads)) as [CleanedUpload]
-    return copy.isClean ? {...copy, wasCleaned: uploads.every(hasNeutralName)} : null
+    return copy.isClean ? {...copy, wasCleaned: uploads.every(hasAnonymisedFileName)} : null
   } catch (error) {
     if (error instanceof Refusal) return null
     throw error

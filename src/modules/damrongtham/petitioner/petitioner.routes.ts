@@ -2,7 +2,7 @@ import {type Deps, transact} from '#core'
 import {forbidden, notFound} from '#lib'
 import {fileById, listFileViews, sendFile} from '#services/files'
 import {type Ctx, fact, pageHead, type Routes, show, translatorFor} from '#web'
-import {matterForms, matterSubpath, reasonField, titleAndButton} from '../desk/matter-form.ts'
+import {buildTitleAndButtonLabels, matterForms, matterSubpath, reasonField} from '../desk/matter-form.ts'
 import {petitionerContactFields} from '../entry/entry.fields.ts'
 import {petitionerIdentityFields} from '../entry/entry.ts'
 import {showMatterReceipt} from '../entry/receipt.page.ts'
@@ -29,7 +29,7 @@ export function petitionerRoutes(router: Routes, deps: Deps): void {
   form('desk.reveal', {
     path: matterSubpath(':id', 'reveal'),
     fields: {reason: reasonField},
-    page: (_, t) => titleAndButton('desk.reveal.title', t),
+    page: (_, t) => buildTitleAndButtonLabels('desk.reveal.title', t),
     run: (tx, {id}, input) => revealPetitioner(tx, deps.keys, id, input),
     respond: (revealed, matter, ctx) => showIdentity(ctx, deps, matter, revealed),
   })
@@ -37,7 +37,7 @@ export function petitionerRoutes(router: Routes, deps: Deps): void {
   form('desk.code', {
     path: matterSubpath(':id', 'code'),
     fields: {reason: reasonField},
-    page: (_, t) => titleAndButton('desk.code.title', t),
+    page: (_, t) => buildTitleAndButtonLabels('desk.code.title', t),
     run: (tx, {id}, input) => replaceMatterReceiptCode(tx, deps.keys, id, input),
     respond: (code, matter, ctx) => showMatterReceipt(ctx, deps, matter, code),
   })
@@ -46,7 +46,7 @@ export function petitionerRoutes(router: Routes, deps: Deps): void {
     fields: petitionerContactFields,
     values: ({petitionerKind, replyWay, mayShare}) => ({petitionerKind, replyWay, mayShare}),
     version: ({version}) => version,
-    page: (_, t) => titleAndButton('desk.contact.title', t),
+    page: (_, t) => buildTitleAndButtonLabels('desk.contact.title', t),
     check: async (input, matter, {state}) =>
       validatePetitionerCorrection(
         state.caller.ability,

@@ -4,7 +4,7 @@
 import {type Deps, type Tx, transact} from '#core'
 import type {JobRunner} from '#services/jobs'
 import {detachJoinedMatter, reassignLeadingMatter} from '../joining/joining.actions.ts'
-import {findLastMatterEventId, listMatterIdsToProtect} from '../joining/joining.store.ts'
+import {findLastMatterEventId, listPrivacySensitiveMatterIds} from '../joining/joining.store.ts'
 import {matters} from '../matter/matter.store.ts'
 import {isMatterOpen} from '../matter/matter.ts'
 import {isProtectedPetitioner} from '../matter/petitioner.ts'
@@ -52,7 +52,7 @@ async function upgradeJoinedMatters(tx: Tx, deps: Deps, lead: MatterTable, lastT
  * the upgraded code has already copied them.
  */
 export const runPetitionerPrivacyUpgrade: JobRunner = async (deps, {caller, signal, payload}) => {
-  const ids = await listMatterIdsToProtect(deps.db)
+  const ids = await listPrivacySensitiveMatterIds(deps.db)
   for (const id of ids) {
     if (signal.aborted) return null
     await transact(deps, caller, async (tx) => {

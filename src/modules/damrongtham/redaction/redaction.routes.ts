@@ -3,12 +3,12 @@ import {readFileName} from '#services/files'
 import {maxPhrasesLength} from '#thai'
 import {field, type Routes} from '#web'
 import {
+  buildTitleAndButtonLabels,
   hasUnparsedField,
   idCheckboxesField,
   matterForms,
   matterSubpath,
   reasonField,
-  titleAndButton,
 } from '../desk/matter-form.ts'
 import {requireMatter} from '../matter/load.ts'
 import {listMatterFiles, redactMatter, validateMatterRedaction} from './redaction.actions.ts'
@@ -30,7 +30,7 @@ export function matterRedactionRoutes(router: Routes, deps: Deps): void {
       }))
       return options.length > 0 ? {fileIds: {options}} : {phrases: {optional: false}, fileIds: null}
     },
-    page: (_, t) => ({...titleAndButton('desk.hiding.title', t), grave: true}),
+    page: (_, t) => ({...buildTitleAndButtonLabels('desk.hiding.title', t), grave: true}),
     check: (input, {id}, {state}) =>
       hasUnparsedField(input) ? validateMatterRedaction(deps.db, state.caller.ability, id, input) : [],
     run: (tx, {id}, input) => redactMatter(tx, id, input),

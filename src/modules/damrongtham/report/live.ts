@@ -11,7 +11,7 @@ import {yearReportPeriod} from './report.ts'
 
 const suppressedMark = '*'
 
-export const complaintTimesPage: LivePage = async ({db, provinceId, fiscalYear, on, t}) => {
+export const complaintHandlingTimesPage: LivePage = async ({db, provinceId, fiscalYear, on, t}) => {
   const period = yearReportPeriod(fiscalYear, on)
   const ended = await listMattersClosedInPeriod(db, provinceId, period)
   const minCount = await readSetting(db, 'centre.smallestShown', on)

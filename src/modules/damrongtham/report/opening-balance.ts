@@ -2,7 +2,7 @@
 // previous report gave as pending at its end. Proposes an explanation if the two differ.
 import {type Reader, type Translate, translator} from '#core'
 import {addDays} from '#thai'
-import {countMatters, findUnrecordedCentrePeriod} from './report.store.ts'
+import {countMatters, findPeriodWithoutCentreRecords} from './report.store.ts'
 import {buildMatterCounts, type CentreReportPeriod, countPendingMatters, type MatterCounts} from './report.ts'
 import {readPreviousCentreReports} from './reporting.store.ts'
 import {
@@ -10,7 +10,7 @@ import {
   type OpeningBalanceMismatch,
   parseOpeningBalanceMismatch,
   parsePeriodKey,
-  parseSentCounts,
+  parseSentReportMatterCounts,
   type SentReport,
 } from './sent-report.ts'
 
@@ -24,7 +24,7 @@ async function findPreviousSentReport(db: Reader, provinceId: string, period: Ce
   const sendings = [
     ...onPaper.map((report) => ({...report, counts: null})),
     ...numbered.map((report) => {
-      const counts = parseSentCounts(report)
+      const counts = parseSentReportMatterCounts(report)
       return {...report, counts, closingBalance: countPendingMatters(counts.total)}
     }),
   ].map((report) => ({...report, period: parsePeriodKey(report.period, period.from)}))
@@ -57,7 +57,7 @@ export async function findOpeningBalanceMismatch(
   {period, counts}: {period: CentreReportPeriod; counts: MatterCounts},
   earlier?: SentReport | null,
 ): Promise<OpeningBalanceMismatch | null> {
-  if ((await findUnrecordedCentrePeriod(db, period, addDays(period.until, 1)))?.isWhole) return null
+  if ((await findPeriodWithoutCentreRecords(db, period, addDays(period.until, 1)))?.isWhole) return null
   const last = await findPreviousSentReport(db, provinceId, period)
   const openingBalance = counts.total.carried
   if (!last || last.closingBalance === null || last.closingBalance === openingBalance) return null

@@ -12,8 +12,8 @@ import {
   countPendingMatters,
   type DistrictCounts,
   type MatterCounts,
+  matterCountReportColumns,
   type PlaceCount,
-  progressColumns,
   type ReportRowCounts,
 } from './report.ts'
 import type {OpeningBalanceMismatch} from './sent-report.ts'
@@ -63,7 +63,7 @@ const isMovement = (column: string) => column === 'returned' || column === 'left
 
 /** Lists the progress columns to show. `returned` and `left` appear only if their totals are above zero. */
 const listProgressColumns = ({total}: MatterCounts) =>
-  progressColumns.filter((name) => !isMovement(name) || total[name] > 0)
+  matterCountReportColumns.filter((name) => !isMovement(name) || total[name] > 0)
 
 export const describeOpeningBalanceMismatch = (difference: OpeningBalanceMismatch | null, t: Translate): string[] =>
   difference ? [t('centreReport.opening.difference', difference)] : []

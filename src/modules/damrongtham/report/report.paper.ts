@@ -8,7 +8,7 @@ import {buildMemorandumModel, findOfficeHolderName, formatOfficePosition, textBl
 import {applyWording, buildBodyFromStandardWording, type DocumentTemplate} from '#services/documents'
 import {readSetting} from '#services/settings'
 import {type Day, formatDay, formatNumber} from '#thai'
-import {loadCentreLists} from '../lists.ts'
+import {loadCentreOptionLists} from '../lists.ts'
 import {findOpeningBalanceMismatch} from './opening-balance.ts'
 import {
   buildCentreReportNotes,
@@ -19,7 +19,7 @@ import {
   describeOpeningBalanceMismatch,
   formatReportPeriod,
 } from './report.page.ts'
-import {countMatters, findUnrecordedCentrePeriod} from './report.store.ts'
+import {countMatters, findPeriodWithoutCentreRecords} from './report.store.ts'
 import {
   buildMatterCounts,
   type CentreReportPeriod,
@@ -30,7 +30,7 @@ import {
 import {centreReportingSubject, sentReportById} from './reporting.store.ts'
 import {
   parseOpeningBalanceMismatch,
-  parseSentCounts,
+  parseSentReportMatterCounts,
   reportPeriodKey,
   type SentReport,
   sentReportPeriod,
@@ -155,7 +155,7 @@ export async function buildCentreReportDocument(
  * would be sent today.
  */
 export const countProvinceMatters = async (db: Reader, provinceId: string, period: CentreReportPeriod, today: Day) =>
-  buildMatterCounts(await countMatters(db, {provinceId}, period), (await loadCentreLists(db, today)).topics)
+  buildMatterCounts(await countMatters(db, {provinceId}, period), (await loadCentreOptionLists(db, today)).topics)
 
 /**
  * Defines the template of one report document. `replaced` is the sent report that a correction supersedes and cites.
@@ -169,11 +169,11 @@ export const defineReportTemplate = (kind: ReportDocumentKind, replaced?: SentRe
     const period = sent ? sentReportPeriod(sent) : parseDraftId(id, day)
     if (!period) return null
     const provinceId = (await findRootUnitId(db)) ?? ''
-    const counts = sent ? parseSentCounts(sent) : await countProvinceMatters(db, provinceId, period, day)
+    const counts = sent ? parseSentReportMatterCounts(sent) : await countProvinceMatters(db, provinceId, period, day)
     const openingDifference = sent
       ? parseOpeningBalanceMismatch(sent)
       : await findOpeningBalanceMismatch(db, provinceId, {period, counts})
-    const read = {period, counts, openingDifference, unrecorded: await findUnrecordedCentrePeriod(db, period, day)}
+    const read = {period, counts, openingDifference, unrecorded: await findPeriodWithoutCentreRecords(db, period, day)}
     if (!sent) return buildCentreReportDocument(deps, db, kind, read)
     const drawn = await buildCentreReportDocument(deps, db, kind, read, sent, replaced)
     return {

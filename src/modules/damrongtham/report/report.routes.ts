@@ -1,4 +1,4 @@
-import {type Ability, canSome, type Deps, listPermissionBranches, type Translate, translator} from '#core'
+import {type Ability, canSome, type Deps, listPermissionRowFilters, type Translate, translator} from '#core'
 import {forbidden, notFound} from '#lib'
 import {writeWorkbook} from '#lib/sheets'
 import {findRootUnitId} from '#modules/compliance'
@@ -24,9 +24,9 @@ import {
   translatorFor,
 } from '#web'
 import {buildFieldError, optionalText} from '#web/fields'
-import {titleAndButton} from '../desk/matter-form.ts'
+import {buildTitleAndButtonLabels} from '../desk/matter-form.ts'
 import {centreTabs} from '../desk/tabs.ts'
-import {loadCentreLists} from '../lists.ts'
+import {loadCentreOptionLists} from '../lists.ts'
 import {matterSubject} from '../matter/matter.ts'
 import {agencyStatisticsPage, loadAgencyMatterStatistics} from './agencies.page.ts'
 import {findOpeningBalanceMismatch} from './opening-balance.ts'
@@ -39,7 +39,7 @@ import {
   type ReportDocumentKind,
   reportDocumentKinds,
 } from './report.paper.ts'
-import {countMatters, countMattersByPlace, findUnrecordedCentrePeriod} from './report.store.ts'
+import {countMatters, countMattersByPlace, findPeriodWithoutCentreRecords} from './report.store.ts'
 import {
   agencyStatisticsPath,
   buildDistrictCounts,
@@ -60,13 +60,13 @@ import {
   type OpeningBalanceMismatch,
   type PaperReport,
   parseOpeningBalanceMismatch,
-  parseSentCounts,
+  parseSentReportMatterCounts,
   type SentReport,
   sentReportSubject,
 } from './sent-report.ts'
 
 function requireReportProvince(ability: Ability, action: 'read' | 'edit'): string {
-  const unitId = listPermissionBranches(ability, action, sentReportSubject)?.flatMap(({values}) => values)[0]
+  const unitId = listPermissionRowFilters(ability, action, sentReportSubject)?.flatMap(({values}) => values)[0]
   if (!unitId) throw canSome(ability, 'read', sentReportSubject) ? forbidden() : notFound()
   return unitId
 }
@@ -131,7 +131,7 @@ function sendingRoutes(router: Routes, deps: Deps): void {
     page({period, earlier, counts}, t, ctx) {
       const numbers = t('centreReport.lead', {period: formatReportPeriod(period, ctx.state.lang, t), ...counts.total})
       return {
-        ...titleAndButton(earlier ? 'centreReport.sending.again' : 'centreReport.sending.first', t),
+        ...buildTitleAndButtonLabels(earlier ? 'centreReport.sending.again' : 'centreReport.sending.first', t),
         lead: `${numbers} · ${t('centreReport.sending.lead')}`,
         action: centreReportPath(period, '/sending'),
         callout: draftsCallout(period, t),
@@ -177,7 +177,7 @@ function sendingRoutes(router: Routes, deps: Deps): void {
 /** Compares a sent report with the province's current figures for the same period. */
 function compareWithCurrent(report: SentReport, now: MatterCounts) {
   const {sentOn, memoNumber, letterNumber, reason} = report
-  const counts = parseSentCounts(report)
+  const counts = parseSentReportMatterCounts(report)
   const differs = hashMatterCounts(counts) !== hashMatterCounts(now)
   return {sentOn, memoNumber, letterNumber, reason, differs, differences: diffReportTotals(counts, now)}
 }
@@ -272,16 +272,16 @@ async function readReport(ctx: Ctx, deps: Deps, t = translatorFor(ctx)) {
       ? await owedPeriod(deps, ability)
       : parseReportPeriod(parseQueryParams(ctx), today)
   const isEnded = hasReportPeriodEnded(period, today)
-  const unrecorded = await findUnrecordedCentrePeriod(db, period, today, t)
+  const unrecorded = await findPeriodWithoutCentreRecords(db, period, today, t)
   const sends = canSome(ability, 'edit', sentReportSubject)
   const [lists, report] = await Promise.all([
-    loadCentreLists(db, today),
+    loadCentreOptionLists(db, today),
     isEnded ? findSentCentreReport(db, ability, period) : null,
   ])
   const isToday = !report || (sends && parseQueryParams(ctx).view === 'today')
   const counts = isToday
     ? buildMatterCounts(await countMatters(db, ability, period), lists.topics)
-    : parseSentCounts(report)
+    : parseSentReportMatterCounts(report)
   const sent = report ? compareWithCurrent(report, await countProvinceMatters(db, report.unitId, period, today)) : null
   const onPaper = isEnded ? await findPaperCentreReport(db, ability, period) : undefined
   const openingDifference = isToday

@@ -6,7 +6,7 @@ import {findUnrecordedPeriod} from '#services/settings'
 import {addDays, type Day} from '#thai'
 import {isNotMistakenMatter} from '../matter/matter.store.ts'
 import {matterSubject} from '../matter/matter.ts'
-import {centreRecordSource} from '../records-begin.store.ts'
+import {centreRecordKeepingStartSource} from '../records-begin.store.ts'
 import type {CentreReportPeriod, MatterCountGroup, SubdistrictMatterCount} from './report.ts'
 
 /**
@@ -125,9 +125,9 @@ export const listMattersClosedInPeriod = (db: Reader, provinceId: string, {from,
     .where('closedOn', '<=', until)
     .execute()
 
-export const findUnrecordedCentrePeriod = (
+export const findPeriodWithoutCentreRecords = (
   db: Reader,
   {from, until}: CentreReportPeriod,
   today: Day,
   t = translator('th'),
-) => findUnrecordedPeriod(db, centreRecordSource, {from, until, today}, t)
+) => findUnrecordedPeriod(db, centreRecordKeepingStartSource, {from, until, today}, t)

@@ -60,7 +60,7 @@ export const isPendingReportStatus = (progress: string): boolean => progress ===
  * `returned` to the centre (reopened, for example). The same total is split by status at the period's end: `working`,
  * `reported`, `closed`, and `left` (joined or handed over).
  */
-export const progressColumns = [
+export const matterCountReportColumns = [
   'carried',
   'received',
   'returned',
@@ -72,13 +72,13 @@ export const progressColumns = [
 ] as const
 
 /** One row of the report. The counts by type of work add up to `received`. */
-export type ReportRowCounts = Record<(typeof progressColumns)[number] | MatterNature, number>
+export type ReportRowCounts = Record<(typeof matterCountReportColumns)[number] | MatterNature, number>
 
 /** Returns the closing balance: the number of matters still pending at the end of the period. */
 export const countPendingMatters = ({working, reported}: ReportRowCounts): number => working + reported
 
 export const zeroCounts = Object.fromEntries(
-  [...progressColumns, ...matterNatures].map((name) => [name, 0]),
+  [...matterCountReportColumns, ...matterNatures].map((name) => [name, 0]),
 ) as ReportRowCounts
 
 /**

@@ -1,5 +1,5 @@
 import {defineCalendarDuty} from '#modules/compliance'
-import {findUnrecordedCentrePeriod} from './report.store.ts'
+import {findPeriodWithoutCentreRecords} from './report.store.ts'
 import {centreReportPath, centreReportsPath, parseReportPeriod} from './report.ts'
 import {centreReportingSubject, listSentMonthlyReports} from './reporting.store.ts'
 import {sentReportSubject} from './sent-report.ts'
@@ -34,7 +34,7 @@ export const centreReportingRuleSubject = defineCalendarDuty({
     const today = clock.today()
     const period = parseReportPeriod({month: startsOn.slice(0, 7)}, today)
     if (today <= endsOn) return {waitsFor: 'period'}
-    const isUnrecorded = (await findUnrecordedCentrePeriod(db, period, today))?.isWhole
+    const isUnrecorded = (await findPeriodWithoutCentreRecords(db, period, today))?.isWhole
     // The rule uses the earliest date on which a month's report was sent. A user can therefore clear a 'sent late'
     // breach by recording that the report had already been sent on paper.
     return centreReportPath(period, isPast || isUnrecorded ? '/from-paper' : '/sending')

@@ -1,19 +1,19 @@
 import {type Deps, type Tx, translator} from '#core'
 import {conflict, invalidField, newId} from '#lib'
 import {lockProvince} from '#modules/personnel'
-import {archiveIssuedDocument, attachSignedOriginal, type OriginalInput} from '#services/documents'
+import {archiveIssuedDocument, attachSignedOriginal, type SignedOriginalScanInput} from '#services/documents'
 import {addDays, type Day} from '#thai'
 import {takeLetterNumber} from '../letter-number.ts'
 import {findOpeningBalanceMismatch} from './opening-balance.ts'
 import {centreReportTitle} from './report.page.ts'
 import {centreReportTemplates, countProvinceMatters, defineReportTemplate, reportDocumentKinds} from './report.paper.ts'
-import {findUnrecordedCentrePeriod} from './report.store.ts'
+import {findPeriodWithoutCentreRecords} from './report.store.ts'
 import type {CentreReportPeriod} from './report.ts'
 import {findPaperCentreReport, findSentCentreReport, paperReports, sentReports} from './reporting.store.ts'
 import {
   hashMatterCounts,
   hasReportPeriodEnded,
-  parseSentCounts,
+  parseSentReportMatterCounts,
   reportPeriodKey,
   sentReportSubject,
 } from './sent-report.ts'
@@ -38,7 +38,11 @@ type SendReportInput = {
 /**
  * The details of a report that was signed before being recorded. Blank document numbers are taken from the register.
  */
-type SignedReportInput = OriginalInput & {sentOn?: Day | null; memoNumber?: string | null; letterNumber?: string | null}
+type SignedReportInput = SignedOriginalScanInput & {
+  sentOn?: Day | null
+  memoNumber?: string | null
+  letterNumber?: string | null
+}
 
 /**
  * Records a period's report as sent: numbers the memorandum and the letter, and archives them with the table.
@@ -52,7 +56,7 @@ export async function sendCentreReport(
   input: SendReportInput,
 ) {
   await lockPeriod(tx, unitId, period)
-  if ((await findUnrecordedCentrePeriod(tx.db, period, tx.today))?.isWhole)
+  if ((await findPeriodWithoutCentreRecords(tx.db, period, tx.today))?.isWhole)
     throw conflict('centreReport.problem.unrecorded')
   const earlier = await findSentCentreReport(tx.db, tx.ability, period)
   if ((earlier?.version ?? 0) !== input.version) throw conflict('centreReport.problem.sentMeanwhile')
@@ -61,7 +65,7 @@ export async function sendCentreReport(
   const difference = await findOpeningBalanceMismatch(tx.db, unitId, {period, counts}, earlier)
   const openingDifference =
     difference && JSON.stringify({...difference, explanation: input.openingDifference ?? difference.explanation})
-  const hasSameCounts = earlier && hashMatterCounts(parseSentCounts(earlier)) === hashMatterCounts(counts)
+  const hasSameCounts = earlier && hashMatterCounts(parseSentReportMatterCounts(earlier)) === hashMatterCounts(counts)
   if (hasSameCounts && earlier.openingDifference === openingDifference) throw conflict('centreReport.problem.same')
   if (earlier && !input.reason) throw invalidField('reason', 'form.required')
 

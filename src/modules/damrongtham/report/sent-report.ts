@@ -2,14 +2,14 @@
 // same figures.
 import {hash} from 'node:crypto'
 import {z} from 'zod'
-import {type AcceptedBy, frozenJsonReader} from '#lib'
+import {type AssertSchemaAccepts, createImmutableJsonReader} from '#lib'
 import type {Day} from '#thai'
 import {
   type CentreReportPeriod,
   countMatterMovements,
   type MatterCounts,
+  matterCountReportColumns,
   parseReportPeriod,
-  progressColumns,
   zeroCounts,
 } from './report.ts'
 import {sentCountsSchema} from './sent-counts.schema.ts'
@@ -48,8 +48,8 @@ export type SentReport = {
   version: number
 }
 
-type ReadSentCounts = (json: string) => AcceptedBy<typeof sentCountsSchema, MatterCounts>
-export const readSentCounts = frozenJsonReader('sent counts', sentCountsSchema) as ReadSentCounts
+type ReadSentCounts = (json: string) => AssertSchemaAccepts<typeof sentCountsSchema, MatterCounts>
+export const parseSentReportCounts = createImmutableJsonReader('sent counts', sentCountsSchema) as ReadSentCounts
 
 /** A monthly report that was sent outside Mukda, so its full table of counts is unknown. */
 export type PaperReport = Omit<SentReport, 'counts' | 'firstSentOn' | 'memoNumber' | 'reason' | 'openingDifference'> & {
@@ -69,7 +69,7 @@ const openingDifferenceSchema = z.object({
 })
 export type OpeningBalanceMismatch = z.infer<typeof openingDifferenceSchema>
 
-export const readOpeningBalanceMismatch = frozenJsonReader('opening difference', openingDifferenceSchema)
+export const readOpeningBalanceMismatch = createImmutableJsonReader('opening difference', openingDifferenceSchema)
 
 export const parseOpeningBalanceMismatch = (report?: SentReport | null): OpeningBalanceMismatch | null =>
   report?.openingDifference ? readOpeningBalanceMismatch(report.openingDifference) : null
@@ -82,8 +82,8 @@ export const parsePeriodKey = (key: string, today: Day): CentreReportPeriod =>
 export const sentReportPeriod = ({period, sentOn}: SentReport): CentreReportPeriod => parsePeriodKey(period, sentOn)
 
 /** Reads the table that was sent. The columns and movements that an earlier release did not count are zero. */
-export function parseSentCounts({counts}: SentReport): MatterCounts {
-  const {rows, total, movements = countMatterMovements([]), ...others} = readSentCounts(counts)
+export function parseSentReportMatterCounts({counts}: SentReport): MatterCounts {
+  const {rows, total, movements = countMatterMovements([]), ...others} = parseSentReportCounts(counts)
   return {
     rows: rows.map(({topic, ...row}) => ({topic, ...zeroCounts, ...row})),
     total: {...zeroCounts, ...total},
@@ -107,7 +107,7 @@ export const hashMatterCounts = ({rows, joined, handedOver}: MatterCounts): stri
  */
 export function diffReportTotals(sent: MatterCounts, now: MatterCounts) {
   return [
-    ...progressColumns.map((column) => ({column, sent: sent.total[column], now: now.total[column]})),
+    ...matterCountReportColumns.map((column) => ({column, sent: sent.total[column], now: now.total[column]})),
     ...(['joined', 'handedOver'] as const).map((column) => ({column, sent: sent[column], now: now[column]})),
   ].filter((each) => each.sent !== each.now)
 }

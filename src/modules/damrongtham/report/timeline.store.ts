@@ -10,10 +10,10 @@ import type {MatterTable} from '../matter/tables.ts'
 import {readAnswerHistory} from './answers.store.ts'
 import {isPendingReportStatus} from './report.ts'
 import {
-  applyAnswersToTimeline,
   applyMatterToTimeline,
   findLastSpanChange,
   type MatterTimelineSpan,
+  markTimelineReportedOrWorking,
   mergeEqualSpans,
 } from './timeline.ts'
 
@@ -67,7 +67,7 @@ export async function updateMatterTimelines({db}: Tx, ids: string[], day: Day): 
     const changed = applyMatterToTimeline(stored, matter, day)
     const hasAnswerHistory = (matter.linkId ?? matter.disputeId) !== null && matter.state !== 'handed-over'
     const spans = mergeEqualSpans(
-      hasAnswerHistory ? applyAnswersToTimeline(changed, await readAnswerHistory(db, matter.id)) : changed,
+      hasAnswerHistory ? markTimelineReportedOrWorking(changed, await readAnswerHistory(db, matter.id)) : changed,
     )
     if (isDeepStrictEqual(spans, stored)) continue
     if (stored.length > 0) await db.deleteFrom('matterStanding').where('matterId', '=', matter.id).execute()

@@ -89,7 +89,7 @@ export type AnswerHistory = {days: Day[]; isAnsweredOn(day: Day): boolean}
  * Sets the status for each period in which a matter was pending: 'reported' while the matter had an answer, and
  * 'working' otherwise.
  */
-export const applyAnswersToTimeline = (
+export const markTimelineReportedOrWorking = (
   spans: MatterTimelineSpan[],
   {days, isAnsweredOn}: AnswerHistory,
 ): MatterTimelineSpan[] =>

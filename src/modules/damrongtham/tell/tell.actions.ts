@@ -14,7 +14,7 @@ import {isMatterOpen} from '../matter/matter.ts'
 import {buildPetitionerIndexes, isProtectedPetitioner} from '../matter/petitioner.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import {savePetitionerFeedback} from '../notification/notification.actions.ts'
-import {thai} from '../notification/notification.ts'
+import {translateToThai} from '../notification/notification.ts'
 import {listOpenMattersByTitle, matterById} from './tell.store.ts'
 import type {PetitionInput, portalFeedbackFields} from './tell.ts'
 
@@ -31,7 +31,11 @@ export async function submitPortalMatter(tx: Tx, deps: Deps, input: PetitionInpu
   const where = {district: place?.district ?? null, subdistrict: place?.subdistrict ?? null, spot}
   const payload = {what, ...where, petitionerKind, replyWay, mayShare: Number(input.mayShare)}
   const identity = petitionerKind === 'unnamed' ? null : {name, phone, address, email: null}
-  const arrival = {unitId, receivedOn: await currentReceiptDate(tx.db, deps.clock), channel: thai('tell.channel')}
+  const arrival = {
+    unitId,
+    receivedOn: await currentReceiptDate(tx.db, deps.clock),
+    channel: translateToThai('tell.channel'),
+  }
   const entry = {...arrival, ...payload, title, nature: 'complaint' as const, urgent: 0, centreOnly: 1}
   const {matter, code} = await createMatter(tx, deps, entry, {identity})
   const same = {...payload, ...buildPetitionerIndexes(deps.keys, input)}
@@ -94,6 +98,6 @@ export async function submitPetitionerFeedback(
   const matter = await matters.locked(tx, id, null)
   await savePetitionerFeedback(tx, matter, helped)
   if (helped === 'yes' && comment === null) return
-  const text = [thai(`matter.helped.${helped}`), comment].filter(Boolean).join('\n')
+  const text = [translateToThai(`matter.helped.${helped}`), comment].filter(Boolean).join('\n')
   await addMatterNote(tx, deps, matter, {kind: 'added', words: text})
 }

@@ -13,14 +13,14 @@ import {
 import {readSettings} from '#services/settings'
 import {type Fields, parseFields, type Routes, show, translatorFor} from '#web'
 import {isCentreStaffed} from '../concern/readers.ts'
-import {loadCentreLists} from '../lists.ts'
+import {loadCentreOptionLists} from '../lists.ts'
 import {isMatterOpen, matterResponseDates} from '../matter/matter.ts'
 import {isProtectedPetitioner} from '../matter/petitioner.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import {loadAnswerDeadlineCalculator} from '../notification/deadline.ts'
 import {findMatterClosingText} from '../notification/notification.page.ts'
 import {findResultNotification, listMatterNotesByKind} from '../notification/notification.store.ts'
-import {thai} from '../notification/notification.ts'
+import {translateToThai} from '../notification/notification.ts'
 import {publicManualRoutes} from '../permission/manual.routes.ts'
 import {createPetitionerRedactor} from '../petitioner/naming.ts'
 import {listJoinedPetitioners} from '../petitioner/petitioner.store.ts'
@@ -131,7 +131,7 @@ export function petitionPortalRoutes(router: Routes, deps: Deps): void {
       view: 'damrongtham/tell/form',
       details: () => formDetails(deps),
       fields: petitionFields,
-      adapt: async () => ({place: portalPlaceField((await loadCentreLists(deps.db, deps.clock.today())).places)}),
+      adapt: async () => ({place: portalPlaceField((await loadCentreOptionLists(deps.db, deps.clock.today())).places)}),
       values: () => ({replyWay: 'page'}),
       check: validatePortalPetitioner,
       send: (tx, input) => submitPortalMatter(tx, deps, input),
@@ -156,7 +156,10 @@ export function petitionPortalRoutes(router: Routes, deps: Deps): void {
       const {files, flash} = isProtectedPetitioner(sender)
         ? prepareSecretSenderFiles(state.body, sent)
         : {files: sent, flash: {key: 'door.said.files', values}}
-      return {keep: (tx) => addPetitionerMessage(tx, deps, sender.id, thai('tell.sentFiles', values), files), flash}
+      return {
+        keep: (tx) => addPetitionerMessage(tx, deps, sender.id, translateToThai('tell.sentFiles', values), files),
+        flash,
+      }
     },
   })
 }

@@ -4,27 +4,27 @@ import {readSetting} from '#services/settings'
 import type {Day} from '#thai'
 import {field, type Input, type VersionedInput} from '#web'
 import {checkboxFlag, optionalChoice} from '#web/fields'
-import {applyConcernAnswer} from '../concern/concern.actions.ts'
-import {type ConcernAnswer, concernFields} from '../concern/concern.form.ts'
-import {actDayField} from '../desk/matter-form.ts'
-import {officeListField} from '../entry/entry.fields.ts'
+import {barPeopleInvolvedInMatter} from '../concern/concern.actions.ts'
+import {type InvolvedPeopleAnswer, peopleConcernedFields} from '../concern/concern.form.ts'
+import {matterActionDateField} from '../desk/matter-form.ts'
+import {officeDefinedSelectField} from '../entry/entry.fields.ts'
 import {addMatterNote} from '../matter/matter.actions.ts'
 import {matters} from '../matter/matter.store.ts'
 import {matterNatures} from '../matter/matter.ts'
 import {endMatter, validateMatterEnding} from '../notification/closing.actions.ts'
 import {fieldErrorIf, listPetitionerChannels} from '../notification/notification.actions.ts'
 import {matterClosingFields, textFieldMessageKeys} from '../notification/notification.fields.ts'
-import {maxMatterTextLength, petitionerChannels, thai} from '../notification/notification.ts'
+import {maxMatterTextLength, petitionerChannels, translateToThai} from '../notification/notification.ts'
 import {updateMatterTimelines, validateMatterActionDate} from '../report/timeline.store.ts'
 import {canTriageMatter} from './triage.ts'
 
 export const triageFields = {
   asksConcern: field.hidden(checkboxFlag()),
   end: field.radios(['ours', 'advised', 'referred', 'hr'], 'sorting.end', {label: 'sorting.whose'}),
-  ...concernFields,
-  topic: officeListField([]),
+  ...peopleConcernedFields,
+  topic: officeDefinedSelectField([]),
   nature: field.select(matterNatures, 'matter.nature'),
-  importance: officeListField([]),
+  importance: officeDefinedSelectField([]),
   urgent: field.checkbox({optional: true}),
   words: field.textarea(maxMatterTextLength, {...textFieldMessageKeys('sorting'), optional: true}),
   elsewhere: matterClosingFields.elsewhere,
@@ -32,17 +32,17 @@ export const triageFields = {
     {kind: 'radios', label: 'sorting.way', help: 'sorting.wayHelp'},
     optionalChoice([...petitionerChannels, 'later']),
   ),
-  sortedOn: actDayField('matter.field.sortedOn'),
+  sortedOn: matterActionDateField('matter.field.sortedOn'),
 }
 export type TriageInput = Input<typeof triageFields>
 type TriageRequest = Omit<
   VersionedInput<typeof triageFields>,
-  'asksConcern' | 'sortedOn' | keyof typeof concernFields
+  'asksConcern' | 'sortedOn' | keyof typeof peopleConcernedFields
 > & {
   sortedOn?: Day | null
 }
 
-const unansweredConcern: ConcernAnswer = {bars: null, problems: []}
+const unansweredConcern: InvolvedPeopleAnswer = {bars: null, problems: []}
 
 /**
  * Triages a matter: classifies it and records who should handle it. A matter for the HR group keeps its state until it
@@ -70,10 +70,10 @@ export async function triageMatter(tx: Tx, deps: Deps, id: string, input: Triage
     problems.push({field: 'way', message: {key: 'telling.problem.way'}})
   if (problems.length > 0) throw invalid(problems)
   if (end === 'ours')
-    await addMatterNote(tx, deps, matter, {kind: 'sorted', onDay, words: text ?? thai('sorting.end.ours')})
+    await addMatterNote(tx, deps, matter, {kind: 'sorted', onDay, words: text ?? translateToThai('sorting.end.ours')})
   if (end === 'hr' && text !== null) await addMatterNote(tx, deps, matter, {kind: 'note', onDay, words: text})
   const kind = {nature, topic, importance, urgent: Number(urgent)}
-  if (concern.bars) await applyConcernAnswer(tx, matter, concern.bars)
+  if (concern.bars) await barPeopleInvolvedInMatter(tx, matter, concern.bars)
   // A matter for the HR group is visible only to the centre until it is handed over.
   const readers = {centreOnly: end === 'hr' ? 1 : null, ...(concern.bars && {concernAskedOn: tx.today})}
   await matters.change(tx, matter, {...kind, ...readers, ...(end === 'ours' && {state: 'ours'})}, 'sorted', {

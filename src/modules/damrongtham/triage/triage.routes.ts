@@ -3,20 +3,20 @@ import {readSetting} from '#services/settings'
 import type {Day} from '#thai'
 import type {Routes} from '#web'
 import {buildFieldError} from '#web/fields'
-import {isConfirmedBar} from '../concern/concern.actions.ts'
+import {isConfirmedAccessExclusion} from '../concern/concern.actions.ts'
 import {
-  type ConcernAnswer,
+  type InvolvedPeopleAnswer,
   loadAgencyHeadField,
-  parseConcernAnswer,
-  prefillConcernForm,
+  parsePeopleConcernedForm,
+  prefillPeopleConcernedForm,
 } from '../concern/concern.form.ts'
 import {buildAccessBarListItems, redirectUnlessBarred} from '../concern/concern.routes.ts'
-import {listMatterBars} from '../concern/concern.store.ts'
+import {listMatterAccessExclusions} from '../concern/concern.store.ts'
 import {hasUnparsedField, matterForms, prefixIntroWithMatterTitle} from '../desk/matter-form.ts'
-import {officeListField} from '../entry/entry.fields.ts'
+import {officeDefinedSelectField} from '../entry/entry.fields.ts'
 import {buildMatterChoices} from '../entry/entry.ts'
 import {handoverPath} from '../handover/handover.ts'
-import {loadCentreLists} from '../lists.ts'
+import {loadCentreOptionLists} from '../lists.ts'
 import {matterPath} from '../matter/matter.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import {listPetitionerChannels} from '../notification/notification.actions.ts'
@@ -34,11 +34,11 @@ export function triageRoutes(router: Routes, deps: Deps): void {
     elsewhere: (matter) => (canTriageMatter(matter) ? null : matterPath(matter.id)),
     fields: triageFields,
     async adapt(matter) {
-      const {topic, importance} = buildMatterChoices(await loadCentreLists(db, clock.today()), matter)
+      const {topic, importance} = buildMatterChoices(await loadCentreOptionLists(db, clock.today()), matter)
       return {
         ...(await loadAgencyHeadField(deps, matter.unitId)),
-        topic: officeListField(topic),
-        importance: officeListField(importance),
+        topic: officeDefinedSelectField(topic),
+        importance: officeDefinedSelectField(importance),
       }
     },
     async widgets(matter, t, {state}) {
@@ -48,9 +48,10 @@ export function triageRoutes(router: Routes, deps: Deps): void {
         label: t(`sorting.end.${value}`),
         help: t(`sorting.endHelp.${value}`, {topics}),
       }))
-      const names = buildAccessBarListItems((await listMatterBars(db, matter.id)).filter(isConfirmedBar), t).map(
-        ({label}) => label,
-      )
+      const names = buildAccessBarListItems(
+        (await listMatterAccessExclusions(db, matter.id)).filter(isConfirmedAccessExclusion),
+        t,
+      ).map(({label}) => label)
       const closedTo = names.length > 0 && {help: 'concern.help.already', values: {names: names.join(', ')}}
       const channelOptions = replyChannelOptions(matter, await listPetitionerChannels(deps, db, matter), t)
       return {
@@ -73,7 +74,7 @@ export function triageRoutes(router: Routes, deps: Deps): void {
         importance,
         urgent,
         way: channel,
-        ...prefillConcernForm(await listMatterBars(db, matter.id)),
+        ...prefillPeopleConcernedForm(await listMatterAccessExclusions(db, matter.id)),
       }
     },
     version: ({version}) => version,
@@ -115,9 +116,9 @@ async function readTriageConcern(
   day: Day,
   matter: MatterTable,
   input: Partial<TriageInput>,
-): Promise<ConcernAnswer> {
-  const settledBars = (await listMatterBars(db, matter.id)).filter(isConfirmedBar)
-  const concern = await parseConcernAnswer({db, provinceId: matter.unitId, day}, input, settledBars)
+): Promise<InvolvedPeopleAnswer> {
+  const settledBars = (await listMatterAccessExclusions(db, matter.id)).filter(isConfirmedAccessExclusion)
+  const concern = await parsePeopleConcernedForm({db, provinceId: matter.unitId, day}, input, settledBars)
   if (concern.bars || !input.asksConcern || input.end === 'hr') return concern
   const isAnswered = matter.concernAskedOn !== null || settledBars.length > 0
   return isAnswered

@@ -1,6 +1,11 @@
 import {type Action, can, canSome, hasChangedFields, type Tx, translator} from '#core'
 import {conflict, forbidden, invalid, invalidField, notFound, pluckIds} from '#lib'
-import {findOfficialsByName, leftService, loadOfficialPositionsOnDate, syncTrainingEntries} from '#modules/personnel'
+import {
+  findOfficialsByName,
+  leftServiceStatus,
+  loadOfficialPositionsOnDate,
+  syncTrainingEntries,
+} from '#modules/personnel'
 import {type Day, fiscalYearOf, fullName} from '#thai'
 import {field, type Input, type VersionedInput} from '#web'
 import {buildFieldError, optionalChoice} from '#web/fields'
@@ -64,7 +69,7 @@ async function buildCourseColumns(tx: Tx, unitId: string, input: CourseInput) {
  * @returns the course's ID
  * @throws Refusal forbidden, invalid
  */
-export const planCourse = async (tx: Tx, unitId: string, input: CourseInput): Promise<string> =>
+export const addCourseToDevelopmentPlan = async (tx: Tx, unitId: string, input: CourseInput): Promise<string> =>
   courses.add(tx, 'edit', {...(await buildCourseColumns(tx, unitId, input)), state: 'planned'})
 
 /** Locks a course that was not cancelled. @throws Refusal not-found, forbidden, conflict */
@@ -241,11 +246,11 @@ export async function resolveNomineeIds(tx: Tx, {unitId}: {unitId: string}, list
   const names = rows.map(({name}) => name)
   const called = await findOfficialsByName(tx.db, unitId, names)
   const people = await loadOfficialSummaries(tx.db, [...new Set([...called.values()].flat().map(({id}) => id))])
-  const hasLeavers = [...people.values()].some(({status}) => status === leftService)
+  const hasLeavers = [...people.values()].some(({status}) => status === leftServiceStatus)
   const formerStaff = hasLeavers ? await loadStaffIdsOnDate(tx.db, unitId, day) : null
   const mayName = (id: string) => {
     const official = people.get(id)
-    const hasServed = official?.status !== leftService || formerStaff?.has(id)
+    const hasServed = official?.status !== leftServiceStatus || formerStaff?.has(id)
     return official && hasServed && can(tx.ability, 'name', participantSubject, official)
   }
   const found = rows.map(({line, name}) => ({

@@ -53,7 +53,7 @@ export function courseRoutes(router: Routes, deps: Deps): void {
     values: (_, ctx) => ({need: parseQueryParams(ctx).need, provider: 'own', trainingKind: 'course'}),
     page: ({fiscalYear}) => ({action: developmentYearPath(fiscalYear, '/courses/new')}),
     check: (input) => act.validateCourse(input, 0),
-    run: (tx, {unitId}, input) => act.planCourse(tx, unitId, input),
+    run: (tx, {unitId}, input) => act.addCourseToDevelopmentPlan(tx, unitId, input),
     redirect: coursePath,
     created: true,
   })

@@ -1,5 +1,5 @@
 import {type Ability, type Action, cached, cachedQuery, type Reader, type SqlCondition, visible} from '#core'
-import {leftService, unitNameOn} from '#modules/personnel'
+import {leftServiceStatus, unitNameOn} from '#modules/personnel'
 import type {Day} from '#thai'
 import {officialNameColumns} from '../names.store.ts'
 import {individualPlanSubject} from '../plan/plan.ts'
@@ -41,7 +41,7 @@ export const listCourseCandidates = (db: Reader, ability: Ability, {id, need, fi
     .select(['official.id', 'official.unitId', ...officialNameColumns, 'unit.name as unitName'])
     .where('fiscalYear', '=', fiscalYear)
     .where('individualPlan.state', '=', 'agreed')
-    .where('official.status', '!=', leftService)
+    .where('official.status', '!=', leftServiceStatus)
     .where(visible(ability, 'read', individualPlanSubject, 'individualPlan'))
     .where('individualPlan.id', 'in', (of) =>
       of

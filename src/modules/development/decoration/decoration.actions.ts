@@ -13,7 +13,7 @@ import {
 } from '#modules/personnel'
 import {isSamePerson} from '#services/from-paper'
 import type {Day} from '#thai'
-import {correctionReason, field, type Input, plainOptions, type RowSelection, requireSelectedRows} from '#web'
+import {correctionReason, field, type Input, type RowSelection, requireSelectedRows, toUntranslatedOptions} from '#web'
 import {buildFieldError, choice} from '#web/fields'
 import {type DecorationFamily, type DecorationProposal, decorationProposals} from './decoration.ts'
 import {hasDecorationOrHigher, normaliseDecorationName} from './eligibility.ts'
@@ -25,7 +25,7 @@ import {
   toBuddhistCalendarYear,
 } from './list.ts'
 
-const decorationOptions = plainOptions(decorationNames)
+const decorationOptions = toUntranslatedOptions(decorationNames)
 
 export const decorationStepFields = {
   step: field.custom({kind: 'radios'}, z.unknown()),
@@ -70,7 +70,7 @@ const otherSteps: Partial<Record<DecorationView, Record<string, StepFieldName[]>
  * Selects the fields of the bulk-action form for one tab (`view`) of the decorations list. The fields of all the tab's
  * actions are shown, but only those of the action that the user chose are parsed.
  */
-export function adaptDecorationFields(view: DecorationView, body: Record<string, unknown>): object {
+export function selectDecorationBulkActionFields(view: DecorationView, body: Record<string, unknown>): object {
   const others = Object.entries(otherSteps[view] ?? {})
   const usual = defaultStepFields[view] ?? []
   const shown = [...usual, ...others.flatMap(([, names]) => ['step', ...names])]

@@ -5,10 +5,13 @@ import {loadUnitDirectoryOnDate, officialPath, unitDirectory, unitFilter} from '
 import {sendSheet} from '#services/lists'
 import type {Lang} from '#thai'
 import {
+  buildCheckboxListPage,
   buildOpenWorkCard,
   buildTranslatedOptions,
+  bulkSelectionFields,
   type Ctx,
   callout,
+  checkboxListPageSize,
   fact,
   formGroup,
   formModel,
@@ -16,9 +19,6 @@ import {
   type Routes,
   readPageOffset,
   type ShownForm,
-  tickFields,
-  tickPage,
-  tickPageSize,
   toRowSelection,
   translatorFor,
   validateRowSelection,
@@ -26,13 +26,13 @@ import {
 } from '#web'
 import {buildDevelopmentDocumentLink} from '../document/document.store.ts'
 import {decorationListType} from '../document/document.ts'
-import {buildObjectionQuestions, buildUnapprovedNomineeConfirmations} from '../document/warnings.ts'
+import {buildNominationObjectionPrompts, buildUnapprovedNomineeConfirmations} from '../document/warnings.ts'
 import {
-  adaptDecorationFields,
   applyDecorationBulkAction,
   canEditDecorationRow,
   decorationStepFields,
   isOwnDecorationRow,
+  selectDecorationBulkActionFields,
   validateDecorationStep,
 } from './decoration.actions.ts'
 import {countEarlierPendingProposals, listDecorationYears} from './decoration.store.ts'
@@ -40,13 +40,13 @@ import {decorationsPath} from './decoration.ts'
 import {citation, type DecorationCriteria, findDecorationCriteria, findHighestDecoration} from './eligibility.ts'
 import {decorationImportPath} from './import.actions.ts'
 import {
+  canCalculateEligibilityForYear,
   type DecorationListRow,
   type DecorationView,
+  decorationListViewNames,
   decorationOfficialsFilter,
-  decorationViews,
   findCeremonyDateIfPast,
   getUnitIdForDecorationList,
-  isEligibilityYear,
   loadDecorationListIndex,
   loadDecorationRows,
   omitDecorationsAfterYear,
@@ -123,8 +123,8 @@ export function decorationRoutes(router: Routes, deps: Deps): void {
       if (ctx.method === 'POST' && !canSome(ctx.state.caller.ability, 'edit', 'DecorationProposal')) throw forbidden()
       return request
     },
-    fields: {...tickFields, ...decorationStepFields},
-    adapt: ({view}, ctx) => adaptDecorationFields(view, ctx.state.body),
+    fields: {...bulkSelectionFields, ...decorationStepFields},
+    adapt: ({view}, ctx) => selectDecorationBulkActionFields(view, ctx.state.body),
     widgets: ({view}) => ({
       step: {
         options: (t) =>
@@ -148,7 +148,7 @@ export function decorationRoutes(router: Routes, deps: Deps): void {
       )
       const unitId = (await findRootUnitId(deps.db)) ?? ''
       return [
-        ...buildObjectionQuestions(rows),
+        ...buildNominationObjectionPrompts(rows),
         ...(await buildUnapprovedNomineeConfirmations(deps.db, {unitId, matter: decorationListType, year}, rows)),
       ]
     },
@@ -168,7 +168,7 @@ async function readRequest(ctx: Ctx, {db, clock}: Deps) {
   const pastDay = findCeremonyDateIfPast(year, today)
   const directory = await (pastDay ? loadUnitDirectoryOnDate(db, pastDay) : unitDirectory(db))
   const view =
-    decorationViews.find((each) => each === query.view) ??
+    decorationListViewNames.find((each) => each === query.view) ??
     (year < toBuddhistCalendarYear(today) ? 'announced' : 'reach')
   const unit = directory.get(query.unit ?? '')?.id ?? ''
   const isWithin = (id: string | null | undefined): boolean =>
@@ -200,7 +200,7 @@ async function readPage({db}: Deps, {ability, actor}: Caller, {year, today, view
       ({places}) => places.filter(({officialId, name}) => !isOwnDecorationRow(actor, officialId, name)).length,
     ),
   )
-  const end = before + tickPageSize + 1
+  const end = before + checkboxListPageSize + 1
   const shown = inView
     .flatMap(({places}) => places.slice(0, end))
     .sort((a, b) => a.at - b.at)
@@ -231,7 +231,7 @@ async function decorationsPage(ctx: Ctx, deps: Deps, request: Request, shown: Sh
   const t = translatorFor(ctx)
   const before = readPageOffset(ctx)
   const {counts, rows, total} = await readPage(deps, caller, request, before)
-  const terms = isEligibilityYear(year, today) ? findDecorationCriteria(year) : null
+  const terms = canCalculateEligibilityForYear(year, today) ? findDecorationCriteria(year) : null
   const years = [
     ...new Set([
       ...(await listDecorationYears(deps.db)),
@@ -245,7 +245,7 @@ async function decorationsPage(ctx: Ctx, deps: Deps, request: Request, shown: Sh
     href: `${decorationsPath}?year=${each}${unit && `&unit=${unit}`}`,
     current: each === year,
   }))
-  const ofViews = decorationViews.map((each) => ({
+  const ofViews = decorationListViewNames.map((each) => ({
     label: t('decoration.counted', {label: t(`decoration.state.${each}`), count: counts.get(each) ?? 0}),
     href: address({view: each}),
     current: each === view,
@@ -283,7 +283,7 @@ async function decorationsPage(ctx: Ctx, deps: Deps, request: Request, shown: Sh
     ...formatListRow(row, unitOf(row), year, t),
     ...(!canEditDecorationRow(caller, row) && {id: null}),
   }))
-  return tickPage(place, items, before, shown, t)
+  return buildCheckboxListPage(place, items, before, shown, t)
 }
 
 const exported = {type: 'development.decoration.exported', subject: 'Unit'}

@@ -4,7 +4,7 @@ import {type Ability, cached, cachedRows, type Reader, visible} from '#core'
  * Lists a year's nominations and earlier nominations that are still pending. All units are included, because a
  * nomination follows an official who moves, so the caller must filter by the officials that the user may see.
  */
-export const listYearAndPendingProposals = (db: Reader, year: number) =>
+export const listYearAndPendingNominations = (db: Reader, year: number) =>
   db
     .selectFrom('decorationProposal')
     .selectAll()

@@ -1,9 +1,9 @@
 import {buildImportFormOptions, sendExampleWorkbook, tableUploadField} from '#services/imports'
-import {type DefinePages, formGroup} from '#web'
+import {formGroup, type PageRouteRegistrar} from '#web'
 import {decorationsPath} from './decoration.ts'
 import {buildDecorationsImport, decorationImportPath, maxDecorationImportRows} from './import.actions.ts'
 
-export const decorationImportRoutes: DefinePages = (router, deps) => {
+export const decorationImportRoutes: PageRouteRegistrar = (router, deps) => {
   formGroup(router, deps, {
     messages: 'decoration',
     above: (_, t) => [{label: t('decoration.title'), href: decorationsPath}],

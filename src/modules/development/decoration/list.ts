@@ -4,7 +4,7 @@ import {type Ability, cached, type Reader, type SqlCondition, visible} from '#co
 import type {Message} from '#lib'
 import {type Career, streamCareers} from '#modules/personnel'
 import {buddhistOffset, type Day, yearOf} from '#thai'
-import {listYearAndPendingProposals} from './decoration.store.ts'
+import {listYearAndPendingNominations} from './decoration.store.ts'
 import {type DecorationFamily, type DecorationProposal, decorationProposalStates} from './decoration.ts'
 import {
   checkMedalEligibility,
@@ -14,8 +14,8 @@ import {
   hasDecorationOrHigher,
 } from './eligibility.ts'
 
-export const decorationViews = ['reach', 'not', ...decorationProposalStates] as const
-export type DecorationView = (typeof decorationViews)[number]
+export const decorationListViewNames = ['reach', 'not', ...decorationProposalStates] as const
+export type DecorationView = (typeof decorationListViewNames)[number]
 
 /**
  * A row of the decorations list. `why` holds the eligibility reasons or, for a pending nomination, the objections that
@@ -39,7 +39,7 @@ export const toBuddhistCalendarYear = (today: Day): number => yearOf(today) + bu
  * Whether eligibility is calculated for a year: only last year, whose announcement may be pending, this year and next
  * year. Current personnel files cannot show eligibility in earlier years.
  */
-export const isEligibilityYear = (year: number, today: Day): boolean =>
+export const canCalculateEligibilityForYear = (year: number, today: Day): boolean =>
   Math.abs(year - toBuddhistCalendarYear(today)) <= 1
 
 /** Returns the year's ceremony date. The decorations list shows positions and units as of that date. */
@@ -116,12 +116,12 @@ export async function* streamDecorationRows(
 ): AsyncGenerator<DecorationListRow> {
   const [careers, made] = await Promise.all([
     streamCareers(db, officials, among, findCeremonyDateIfPast(year, today)),
-    listYearAndPendingProposals(db, year),
+    listYearAndPendingNominations(db, year),
   ])
   const keyed = (some: DecorationProposal[]) => new Map(some.map((each) => [`${each.officialId}-${each.family}`, each]))
   const byKey = keyed(made.filter((each) => each.year === year))
   const awaited = keyed(made.filter((each) => each.year < year))
-  const terms = isEligibilityYear(year, today) ? findDecorationCriteria(year) : null
+  const terms = canCalculateEligibilityForYear(year, today) ? findDecorationCriteria(year) : null
   for await (const career of careers)
     for (const family of ['order', 'medal'] as const) {
       const id = `${career.id}-${family}`

@@ -7,7 +7,7 @@ import {
   requestDocumentName,
   toDocumentView,
 } from '#services/approvals'
-import {wordingPath} from '#services/documents'
+import {editDocumentWordingPath} from '#services/documents'
 import {loadTimeline} from '#services/history'
 import type {Lang} from '#thai'
 import {callout, loadRecordPanels, pageHead} from '#web'
@@ -47,7 +47,11 @@ export async function developmentDocumentPage(deps: Deps, caller: Caller, docume
   const items = differences.map(({key, values}) => ({text: t(key, values), href: null}))
   const history = await loadTimeline(deps, caller, developmentDocumentSubject, id, lang)
   const draftLinks = [
-    {label: t('wording.form.edit.title'), href: wordingPath(requestDocumentName(matter), id), icon: 'pencil'},
+    {
+      label: t('wording.form.edit.title'),
+      href: editDocumentWordingPath(requestDocumentName(matter), id),
+      icon: 'pencil',
+    },
     {label: t('developmentDocument.form.paper.title'), href: `${path}/from-paper`, icon: 'clipboard'},
   ]
   return {

@@ -12,7 +12,7 @@ import {
   parseNamesAtSubmission,
   toDocumentView,
 } from '#services/approvals'
-import {type DocumentTemplate, type RequireAuthor, readSignatureLines} from '#services/documents'
+import {type DocumentAuthorGuard, type DocumentTemplate, readSignatureLines} from '#services/documents'
 import {type Day, formatDay} from '#thai'
 import {readDevelopmentApprovals} from './document.store.ts'
 import {
@@ -55,7 +55,7 @@ export async function buildDevelopmentDraftSheet(deps: Deps, id: string, text: T
  * Checks that the caller may edit the document's wording. It stays editable after an approval, because it then applies
  * to the next amendment.
  */
-export const requireDevelopmentAuthor: RequireAuthor = async (_, db, {ability}, id) => {
+export const requireDevelopmentAuthor: DocumentAuthorGuard = async (_, db, {ability}, id) => {
   const {unitId} = await developmentDocuments.require(db, ability, id, 'propose')
   return {
     record: {subject: developmentDocumentSubject, subjectId: id, unitId},

@@ -2,7 +2,7 @@ import {can} from '#core'
 import {notFound} from '#lib'
 import {addYearlyProposalForms, requestDocumentName} from '#services/approvals'
 import {buildDraftLinksNotice, showDraftDocument, showIssuedDocument} from '#services/documents'
-import {type Ctx, type DefinePages, formGroup, loadById, parseQueryParams, show} from '#web'
+import {type Ctx, formGroup, loadById, type PageRouteRegistrar, parseQueryParams, show} from '#web'
 import {requireDevelopmentYear} from '../requested-year.ts'
 import {ensureDevelopmentDocument, proposeDevelopmentDocument} from './document.actions.ts'
 import {buildDevelopmentDraft, developmentDocumentCrumbs, developmentDocumentPage} from './document.page.ts'
@@ -30,7 +30,7 @@ import {listDevelopmentDocumentWarnings} from './warnings.ts'
 const path = developmentDocumentPath(':id')
 const messages = 'developmentDocument'
 
-export const developmentDocumentRoutes: DefinePages = (router, deps) => {
+export const developmentDocumentRoutes: PageRouteRegistrar = (router, deps) => {
   const load = loadById(deps, developmentDocuments, 'read')
   formGroup<DevelopmentDocumentKey>(router, deps, {messages, above: developmentDocumentCrumbs})('new', {
     path: developmentDocumentPath('new'),

@@ -1,5 +1,5 @@
 import {type Ability, can, type Reader, type Translate} from '#core'
-import {readDocumentRequests} from '#services/approvals'
+import {readDocumentApprovalRequests} from '#services/approvals'
 import {
   type DevelopmentDocumentKey,
   developmentDocumentPath,
@@ -16,7 +16,7 @@ export const findDevelopmentDocument = (db: Reader, key: DevelopmentDocumentKey 
 
 /** Reads a document's approval requests, latest first. A document that was not begun has none. */
 export const readDevelopmentApprovals = (db: Reader, document: {id: string} | undefined) =>
-  readDocumentRequests(db, developmentDocumentSubject, document?.id)
+  readDocumentApprovalRequests(db, developmentDocumentSubject, document?.id)
 
 /** Returns the link from a year's page to its document, or null if the reader may not propose the document. */
 export async function buildDevelopmentDocumentLink(

@@ -41,7 +41,7 @@ export async function listDevelopmentDocumentWarnings({db, clock}: Deps, id: str
 }
 
 /** Returns a confirmation question for each nomination that has an objection. */
-export const buildObjectionQuestions = (rows: DecorationListRow[]): Message[] =>
+export const buildNominationObjectionPrompts = (rows: DecorationListRow[]): Message[] =>
   rows
     .filter(({why}) => why.length > 0)
     .map(({career: {name}, decoration}) => ({

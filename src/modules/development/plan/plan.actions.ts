@@ -12,7 +12,7 @@ import {
 } from '#core'
 import {conflict, forbidden, invalidField, notFound} from '#lib'
 import {loadSuperiorsLookup} from '#modules/performance'
-import {leftService, provinceOfUnit, recordSuperiorSignature} from '#modules/personnel'
+import {leftServiceStatus, provinceOfUnit, recordSuperiorSignature} from '#modules/personnel'
 import {assertRecordUnused} from '#services/disposal'
 import type {JobRunner} from '#services/jobs'
 import {type Day, fiscalYearEnd, fiscalYearOf, fiscalYearStart} from '#thai'
@@ -23,7 +23,7 @@ import {loadOfficialSummaries} from '../names.store.ts'
 import {validateStartBeforeEnd} from '../requested-year.ts'
 import {type DevelopmentYearKey, loadStaffIdsOnDate} from '../year/year.store.ts'
 import {
-  findAppraisalWithNeeds,
+  findAppraisalWithDevelopmentNeeds,
   findIndividualPlan,
   listActiveIndividualPlans,
   listPlanActivities,
@@ -61,7 +61,7 @@ async function lockOrCreatePlan(
   const official = (await loadOfficialSummaries(tx.db, [officialId])).get(officialId)
   const [place] = await loadReportingLines(tx.db, official ? [official] : [], tx.today)
   if (!place) throw notFound()
-  if (official?.status === leftService) {
+  if (official?.status === leftServiceStatus) {
     const staff = await loadStaffIdsOnDate(
       tx.db,
       await provinceOfUnit(tx.db, place.unitId),
@@ -108,7 +108,7 @@ async function addNeeds(tx: Tx, plan: IndividualPlan, needs: Partial<PlanActivit
 export async function beginIndividualPlan(tx: Tx, appraisalId: string | null): Promise<string> {
   const {officialId: own} = tx.actor
   const [by, id] = appraisalId === null ? (['officialId', own] as const) : (['id', appraisalId] as const)
-  const form = await findAppraisalWithNeeds(tx.db, tx.ability, by, id ?? '', tx.today)
+  const form = await findAppraisalWithDevelopmentNeeds(tx.db, tx.ability, by, id ?? '', tx.today)
   const officialId = form?.officialId ?? (appraisalId === null ? own : null)
   if (officialId === null) throw notFound()
   const plan = await lockOrCreatePlan(tx, officialId, fiscalYearOf(tx.today), form?.id ?? null)

@@ -4,13 +4,13 @@ import {type Action, can, type Deps, type Reader, type Translate, translator} fr
 import {loadFormerOfficialNames, loadOfficialPositionsOnDate, loadUnitDirectoryOnDate} from '#modules/personnel'
 import {findOfficeHolderOn} from '#services/approvals'
 import {type Day, formatDay} from '#thai'
-import {callout, confirmButton, fact, type PageReader} from '#web'
+import {callout, confirmButton, fact, type PageViewerContext} from '#web'
 import {coursePath} from '../course/course.ts'
 import {developmentYearCrumbs, formatTrainingPeriod} from '../requested-year.ts'
 import {readDevelopmentTargets, sumDevelopmentHours} from '../year/year.store.ts'
 import {developmentYearPath, getFiscalYearReferenceDate} from '../year/year.ts'
 import {findPlanAgreementObstacle} from './plan.actions.ts'
-import {findAppraisalWithNeeds, listCoursesForPlan, listPlanActivities} from './plan.store.ts'
+import {findAppraisalWithDevelopmentNeeds, listCoursesForPlan, listPlanActivities} from './plan.store.ts'
 import {
   type IndividualPlan,
   individualPlanPath,
@@ -55,7 +55,7 @@ async function loadPlanDetails(db: Reader, plan: IndividualPlan, today: Day) {
   return {all, name: former ?? official?.name ?? '', post: official?.post ?? null, agency}
 }
 
-function buildActivityModel(plan: IndividualPlan, activity: PlanActivity, {ability, lang, t}: PageReader) {
+function buildActivityModel(plan: IndividualPlan, activity: PlanActivity, {ability, lang, t}: PageViewerContext) {
   const may = (action: Action<'IndividualPlan'>) => can(ability, action, individualPlanSubject, plan)
   const {id, need, way, method, progress, result, hours} = activity
   const path = `${individualPlanPath(plan.id)}/activities/${id}`
@@ -85,7 +85,7 @@ function buildActivityModel(plan: IndividualPlan, activity: PlanActivity, {abili
   }
 }
 
-export async function planPage(db: Reader, plan: IndividualPlan, reader: PageReader) {
+export async function planPage(db: Reader, plan: IndividualPlan, reader: PageViewerContext) {
   const {ability, lang, t, today} = reader
   const {all, name, post, agency} = await loadPlanDetails(db, plan, today)
   const needs = all.map(({need}) => need)
@@ -93,7 +93,7 @@ export async function planPage(db: Reader, plan: IndividualPlan, reader: PageRea
     listCoursesForPlan(db, plan, needs),
     sumDevelopmentHours(db, plan.fiscalYear, [plan.officialId]),
     readDevelopmentTargets(db, getFiscalYearReferenceDate(plan.fiscalYear, today)),
-    plan.appraisalId ? findAppraisalWithNeeds(db, ability, 'id', plan.appraisalId, today) : null,
+    plan.appraisalId ? findAppraisalWithDevelopmentNeeds(db, ability, 'id', plan.appraisalId, today) : null,
   ])
   const may = (action: Action<'IndividualPlan'>) => can(ability, action, individualPlanSubject, plan)
   const path = individualPlanPath(plan.id)

@@ -15,7 +15,7 @@ import {
   getPageReader,
   listPage,
   loadById,
-  loadEarlierWorkCard,
+  loadPriorYearBacklogCard,
   pageHead,
   parseQueryParams,
   type Routes,
@@ -211,7 +211,7 @@ async function loadList(ctx: Ctx, deps: Deps) {
       ? developmentYearPath(fiscalYear, '/plans/new')
       : null,
     pager: buildPager(first, next),
-    earlier: await loadEarlierWorkCard(fiscalYear, {today, t}, async () =>
+    earlier: await loadPriorYearBacklogCard(fiscalYear, {today, t}, async () =>
       (await listEarlierUnfinishedPlans(deps.db, ability, fiscalYear)).map((row) => ({
         label: fullName(row),
         note: `${t('list.ofYear', {year: row.fiscalYear})} · ${individualPlanBadge(row, t).label}`,

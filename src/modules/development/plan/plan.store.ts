@@ -1,8 +1,8 @@
 import {sql} from 'kysely'
 import {type Ability, type Action, cachedQuery, createRowPrecheck, type Reader, type SqlCondition, visible} from '#core'
 import {selectCompetencyGaps, selectReleasedAppraisals, selectStatedDevelopmentNeeds} from '#modules/performance'
-import {leftService, provinceOfUnit} from '#modules/personnel'
-import {defineDisposalByDeletion, extractRowTexts, wipeServiceData} from '#services/disposal'
+import {leftServiceStatus, provinceOfUnit} from '#modules/personnel'
+import {defineDisposalByDeletion, extractRowTexts, wipeDataAttachedToRecords} from '#services/disposal'
 import {readSetting} from '#services/settings'
 import {type Day, fiscalYearEnd} from '#thai'
 import {maxOpenItems} from '#web'
@@ -24,7 +24,7 @@ export const listPlanActivities = (db: Reader, planId: string) =>
  * Finds a released appraisal, by its ID or as an official's latest, with the development needs that it identifies.
  * Returns null unless the user may read its result.
  */
-export async function findAppraisalWithNeeds(
+export async function findAppraisalWithDevelopmentNeeds(
   db: Reader,
   ability: Ability,
   by: 'id' | 'officialId',
@@ -72,7 +72,7 @@ export const listEarlierUnfinishedPlans = (db: Reader, ability: Ability, fiscalY
   selectPlansWithNames(db)
     .where('fiscalYear', '<', fiscalYear)
     .where('state', '!=', 'done')
-    .where('official.status', '!=', leftService)
+    .where('official.status', '!=', leftServiceStatus)
     .where(visible(ability, 'read', individualPlanSubject, 'individualPlan'))
     .orderBy('individualPlan.id')
     .limit(maxOpenItems)
@@ -82,7 +82,7 @@ export const listOpenPlansBySuperior = (db: Reader, superiorId: string) =>
   selectPlansWithNames(db)
     .where('superiorId', '=', superiorId)
     .where('state', '!=', 'done')
-    .where('official.status', '!=', leftService)
+    .where('official.status', '!=', leftServiceStatus)
     .orderBy('individualPlan.id')
     .execute()
 
@@ -102,7 +102,7 @@ const waitingPlans = cachedQuery(
           .where('progress', 'in', ['open', 'running'])
           .as('dueOn'),
       )
-      .where('official.status', '!=', leftService)
+      .where('official.status', '!=', leftServiceStatus)
       .where((is) =>
         is.or([
           is.and([accept, is('officialAgreedOn', 'is', null)]),
@@ -175,7 +175,7 @@ export const disposableIndividualPlans = defineDisposalByDeletion('individualPla
     ...(await listPlanActivities(db, id)).flatMap(extractRowTexts),
   ],
   async clear(tx, {id, unitId, fiscalYear}) {
-    await wipeServiceData(tx, {[individualPlanSubject]: [id]})
+    await wipeDataAttachedToRecords(tx, {[individualPlanSubject]: [id]})
     await tx.db.deleteFrom('planActivity').where('planId', '=', id).execute()
     return {unitId: await provinceOfUnit(tx.db, unitId), fiscalYear}
   },

@@ -5,14 +5,14 @@ import {loadTimeline} from '#services/history'
 import {buildReportBlocksModel, withUnrecordedPeriodNote} from '#services/live-pages'
 import {readSetting} from '#services/settings'
 import {formatBaht} from '#thai'
-import {type Ctx, formGroup, loadEarlierWorkCard, pageHead, type Routes, show, translatorFor} from '#web'
+import {type Ctx, formGroup, loadPriorYearBacklogCard, pageHead, type Routes, show, translatorFor} from '#web'
 import {buildFieldError} from '#web/fields'
 import {listEarlierOpenCourses} from '../course/course.store.ts'
 import {courseBadge, coursePath} from '../course/course.ts'
 import {buildDevelopmentDocumentLink} from '../document/document.store.ts'
 import {developmentPlanType} from '../document/document.ts'
 import {canListIndividualPlans} from '../plan/plan.ts'
-import {developmentRecordSource} from '../records-begin.store.ts'
+import {developmentRecordKeepingStartSource} from '../records-begin.store.ts'
 import {
   developmentYearCrumbs,
   developmentYearTabs,
@@ -32,7 +32,7 @@ import {developmentPath, developmentYearPath, developmentYearSubject, getFiscalY
 
 const documents = {
   plan: developmentPlanLivePage,
-  report: withUnrecordedPeriodNote(developmentRecordSource, developmentReportLivePage),
+  report: withUnrecordedPeriodNote(developmentRecordKeepingStartSource, developmentReportLivePage),
 }
 /**
  * The maximum number of training needs to display. Needs are typed freely in appraisals, so there are many, and most
@@ -144,7 +144,7 @@ async function showYear(ctx: Ctx, deps: Deps): Promise<void> {
       ...Object.keys(documents).map(printed),
       ...(readsDuty ? [{label: t('development.items'), href: dutyPath(duty.id), icon: 'clipboard'}] : []),
     ],
-    earlier: await loadEarlierWorkCard(fiscalYear, {today, t}, async () =>
+    earlier: await loadPriorYearBacklogCard(fiscalYear, {today, t}, async () =>
       (await listEarlierOpenCourses(db, unitId, fiscalYear)).map((it) => ({
         label: it.title,
         note: `${formatTrainingPeriod(it, lang)} · ${t('course.awaitsResults')}`,

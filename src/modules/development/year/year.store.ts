@@ -10,7 +10,7 @@ import {
   selectReleasedAppraisals,
   selectStatedDevelopmentNeeds,
 } from '#modules/performance'
-import {leftService, listUnitStaffOnDate} from '#modules/personnel'
+import {leftServiceStatus, listUnitStaffOnDate} from '#modules/personnel'
 import {countDeletedInYear} from '#services/disposal'
 import {readSetting} from '#services/settings'
 import {bangkokDay, type Day, fiscalYearEnd, fiscalYearStart} from '#thai'
@@ -28,7 +28,7 @@ const selectCurrentStaff = (db: Reader, year: DevelopmentYearKey) =>
   db
     .selectFrom('official')
     .where('official.unitId', 'in', selectProvinceUnitIds(db, year))
-    .where('status', '!=', leftService)
+    .where('status', '!=', leftServiceStatus)
 
 /** Returns the IDs of the officials who served in a province on a date, regardless of later arrivals and departures. */
 export const loadStaffIdsOnDate = cached(async (db: Reader, unitId: string, day: Day) => {

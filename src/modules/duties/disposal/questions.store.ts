@@ -1,6 +1,6 @@
 // Disposal of ethics questions. A question is deleted together with its answer and the general advice published from
 // it.
-import {defineDisposalByDeletion, wipeServiceData} from '#services/disposal'
+import {defineDisposalByDeletion, wipeDataAttachedToRecords} from '#services/disposal'
 import {fiscalYearOf} from '#thai'
 import {ethicsQuestionSubject} from '../ethics/ethics.ts'
 
@@ -10,7 +10,7 @@ export const disposableEthicsQuestions = defineDisposalByDeletion('ethicsQuestio
   // For a question, `recordedByName` is the person who asked it.
   words: async ({recordedByName}) => [recordedByName],
   async clear(tx, {id, unitId, askedOn, withdrawnOn}) {
-    await wipeServiceData(tx, {[ethicsQuestionSubject]: [id]})
+    await wipeDataAttachedToRecords(tx, {[ethicsQuestionSubject]: [id]})
     return {unitId, fiscalYear: withdrawnOn ? null : fiscalYearOf(askedOn)}
   },
 })

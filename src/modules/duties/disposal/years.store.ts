@@ -3,7 +3,7 @@
 import {type Ability, type Reader, type Tx, translator, type Writer} from '#core'
 import {pluckIds} from '#lib'
 import {deleteResultsOfRecords, dutyPeriodId} from '#modules/compliance'
-import {type DisposableRecordType, extractRowTexts, wipeServiceData} from '#services/disposal'
+import {type DisposableRecordType, extractRowTexts, wipeDataAttachedToRecords} from '#services/disposal'
 import {fiscalYearEnd, fiscalYearStart} from '#thai'
 import {duties, findDutyYear, listDutyEvidence, listDutyItems} from '../duty.store.ts'
 import {type DutyKind, type DutyTable, dutyEvidenceSubject, dutyItemSubject, dutySubject} from '../duty.ts'
@@ -85,7 +85,7 @@ async function destroyDutyYear(tx: Tx, id: string): Promise<void> {
   // When a year of the openness (public disclosure) duty is destroyed, keep the summary values from
   // `loadOpennessComplianceFacts`. The compliance rules for the same year's ethics duty still read them.
   const more = duty.kind === 'openness' ? await loadOpennessComplianceFacts(db, duty.unitId, duty.fiscalYear) : {}
-  await wipeServiceData(tx, {
+  await wipeDataAttachedToRecords(tx, {
     [dutySubject]: [id],
     [dutyItemSubject]: [...pluckIds(await listDutyItems(db, id)), ...(await listRemovedPmqaActionCopyIds(db, duty))],
     [dutyEvidenceSubject]: pluckIds(await listDutyEvidence(db, 'dutyId', id)),

@@ -4,26 +4,26 @@ import {can, canSome, type Deps} from '#core'
 import {forbidden, notFound, orNotFound} from '#lib'
 import {officialPath} from '#modules/personnel'
 import {signerWidget} from '#services/from-paper'
-import {listRoutes, plainList} from '#services/lists'
-import {type Ctx, field, formGroup, plainOptions, type Routes} from '#web'
+import {defineSimpleListPage, listRoutes} from '#services/lists'
+import {type Ctx, field, formGroup, type Routes, toUntranslatedOptions} from '#web'
 import {choice, thaiDate} from '#web/fields'
-import {buildConductMeasureSigningPolicy, recordMeasureSignature} from './ethics.actions.ts'
+import {buildConductMeasureSigningPolicy, recordMisconductMeasureSigner} from './ethics.actions.ts'
 import {conductBreaches, loadOfficialNamesAndProvinces} from './ethics.store.ts'
 import {
   conductBreachesPath,
   conductBreachPath,
+  conductBreachSanctions,
   conductBreachSubject,
-  conductMeasures,
   ethicsStandardsInForce,
 } from './ethics.ts'
 
 const standardField = (standards: string[]) =>
-  field.custom({kind: 'radios', options: plainOptions(standards)}, choice(standards))
+  field.custom({kind: 'radios', options: toUntranslatedOptions(standards)}, choice(standards))
 
 const breachFields = ({clock}: Deps) => ({
   standard: standardField([]),
   what: field.textarea(4000),
-  measure: field.radios(conductMeasures, 'misconduct.measure', {help: 'misconduct.measureHelp'}),
+  measure: field.radios(conductBreachSanctions, 'misconduct.measure', {help: 'misconduct.measureHelp'}),
   orderedBy: field.text(240),
   orderedOn: field.withSchema(
     field.actDay(),
@@ -90,7 +90,7 @@ export function conductBreachRoutes(router: Routes, deps: Deps): void {
       async run(tx, {row, of, name}, {reason, ...input}, {version}) {
         const id = row?.id ?? (await conductBreaches.add(tx, 'edit', {...input, ...of}))
         if (input.orderedBy !== row?.orderedBy || input.orderedOn !== row.orderedOn)
-          await recordMeasureSignature(tx, deps, {...of, name}, {...input, id})
+          await recordMisconductMeasureSigner(tx, deps, {...of, name}, {...input, id})
         if (!row) return id
         const locked = await conductBreaches.lockForUpdate(tx, row.id, 'edit', version)
         return conductBreaches.change(tx, locked, {
@@ -105,7 +105,7 @@ export function conductBreachRoutes(router: Routes, deps: Deps): void {
 }
 
 const breachList = (deps: Deps) =>
-  plainList(deps, {
+  defineSimpleListPage(deps, {
     path: conductBreachesPath,
     messages: 'misconduct',
     allows: (ability) => canSome(ability, 'read', conductBreachSubject),

@@ -19,8 +19,8 @@ import {
 import {
   archiveIssuedDocument,
   buildBodyFromStandardWording,
+  type DocumentAuthorGuard,
   type DocumentTemplate,
-  type RequireAuthor,
   readSignatureLines,
 } from '#services/documents'
 import type {LivePageBlock} from '#services/live-pages'
@@ -76,7 +76,7 @@ async function buildContentBlocks(
 }
 
 const authorCheck =
-  (kind: EthicsDocumentKind): RequireAuthor =>
+  (kind: EthicsDocumentKind): DocumentAuthorGuard =>
   async (_, db, {ability}, id) => {
     const duty = await duties.require(db, ability, id, 'edit')
     if (duty.kind !== 'ethics' || duty.destroyedOn) throw notFound()

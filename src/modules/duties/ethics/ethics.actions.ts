@@ -5,8 +5,8 @@ import {loadUnitHeadSigningPolicy} from '#services/approvals'
 import {archiveIssuedDocument} from '#services/documents'
 import {
   buildRecordingContext,
-  noteSignature,
-  type RecordingContext,
+  recordSignatureWithoutPageNotice,
+  type SignerCheckContext,
   type SigningPolicy,
   withdrawSignatures,
 } from '#services/from-paper'
@@ -22,7 +22,7 @@ import {ethicsActivityKinds, ethicsQuestionSubject} from './ethics.ts'
 export const lockEthicsYear = async (tx: Tx, id: string) =>
   requireOpenDuty(await duties.lockForUpdate(tx, id, 'edit', null))
 
-export const ethicsResponsibleFields = {
+export const ethicsResponsiblePersonFields = {
   responsible: field.text(240),
   namedBy: field.text(240, {optional: true}),
   namedOn: field.actDay({optional: true}),
@@ -37,7 +37,7 @@ export async function setEthicsResponsible(
   tx: Tx,
   dutyId: string,
   version: number,
-  input: Input<typeof ethicsResponsibleFields>,
+  input: Input<typeof ethicsResponsiblePersonFields>,
 ): Promise<void> {
   const {unitId} = await lockEthicsYear(tx, dutyId)
   const existing = await findEthicsYear(tx.db, dutyId)
@@ -160,7 +160,7 @@ type Official = {officialId: string; unitId: string; name: string}
  * ordered only on paper, so an HR user who is that superior may record their own order.
  */
 export const buildConductMeasureSigningPolicy = (
-  typing: RecordingContext,
+  typing: SignerCheckContext,
   {unitId, ...official}: Official,
 ): SigningPolicy => ({
   concerned: [official],
@@ -185,7 +185,7 @@ type Order = {id: string; measure: string; orderedBy: string; orderedOn: Day}
  * Records who ordered the measure for a breach, replacing any signature recorded earlier.
  * @throws Refusal invalid at `orderedBy`
  */
-export async function recordMeasureSignature(tx: Tx, deps: Deps, official: Official, order: Order) {
+export async function recordMisconductMeasureSigner(tx: Tx, deps: Deps, official: Official, order: Order) {
   const {id, measure, orderedBy, orderedOn} = order
   const on = {subjectId: id, unitId: official.unitId}
   const facts = [{label: 'misconduct.field.measure', value: {key: `misconduct.measure.${measure}`}}]
@@ -195,5 +195,12 @@ export async function recordMeasureSignature(tx: Tx, deps: Deps, official: Offic
     facts,
   }
   await withdrawSignatures(tx, on)
-  await noteSignature(tx, deps, measureOrderAct, on, {signer: orderedBy, doneOn: orderedOn, paperNumber: null}, options)
+  await recordSignatureWithoutPageNotice(
+    tx,
+    deps,
+    measureOrderAct,
+    on,
+    {signer: orderedBy, doneOn: orderedOn, paperNumber: null},
+    options,
+  )
 }

@@ -212,7 +212,7 @@ export async function loadOfficialNamesAndProvinces(db: Reader, ids: readonly st
  * activities without entering the breaches of the same period. Questions are not used, because staff submit them
  * without HR.
  */
-export const ethicsRecordSource: RecordKeepingStartSource = {
+export const ethicsRecordsStartDateSource: RecordKeepingStartSource = {
   setting: 'records.ethics',
   async firstDays(db) {
     const [firstUse] = await listEarliestDates(db.selectFrom('ethicsYear'), 'recordedAt')

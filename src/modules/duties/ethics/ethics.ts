@@ -30,7 +30,7 @@ export const ethicsDocuments = {
 } as const
 
 /** The measures for a breach of conduct. The Civil Service Act allows no others, and no fines (EC-05). */
-export const conductMeasures = ['warning', 'weighed', 'development'] as const
+export const conductBreachSanctions = ['warning', 'weighed', 'development'] as const
 
 export const ethicsStandardsInForce = (day: Day) =>
   editions.findLast(({from}) => from <= day) ?? (editions[0] as Edition)
@@ -103,7 +103,7 @@ type BreachTable = CommonColumns & {
   /** The text of the breached standard, as worded when the breach was recorded. */
   standard: string
   what: string
-  measure: (typeof conductMeasures)[number]
+  measure: (typeof conductBreachSanctions)[number]
   orderedBy: string
   orderedOn: Day
   result: string | null

@@ -21,8 +21,10 @@ import {describeActivityOutcome, readEthicsPlanProgress} from './plan.ts'
  * Whether the province sends its own ethics report. This is a setting, because it is uncertain whether a province must
  * do so (EC-03).
  */
-export const sendsOwnEthicsReport = async (db: Reader, {fiscalYear}: Pick<DutyTable, 'fiscalYear'>): Promise<boolean> =>
-  (await readSetting(db, 'ethics.ownReport', fiscalYearEnd(fiscalYear))) === 'on'
+export const isProvinceEthicsReportEnabled = async (
+  db: Reader,
+  {fiscalYear}: Pick<DutyTable, 'fiscalYear'>,
+): Promise<boolean> => (await readSetting(db, 'ethics.ownReport', fiscalYearEnd(fiscalYear))) === 'on'
 
 /** Describes the state of the plan or the report, with a link to its latest request if the reader may open that. */
 async function describeDocument({deps: {db}, caller, duty, t}: DutyPageContext, kind: EthicsDocumentKind) {
@@ -58,7 +60,7 @@ export const ethicsHooks: DutyKindHooks = {
         link(may.keep && year !== undefined, `${kind}-${name}`, isNext && name === 'proposal', `${at}/${kind}/${name}`),
       )
     }
-    const owesReport = over && !year?.sentOn && (await sendsOwnEthicsReport(db, duty))
+    const owesReport = over && !year?.sentOn && (await isProvinceEthicsReportEnabled(db, duty))
     const model = {
       documents: Object.values(documents),
       plan: plan.map((each) => ({
@@ -101,7 +103,7 @@ export const ethicsHooks: DutyKindHooks = {
     const year = await findEthicsYear(db, duty.id)
     if (!year) return [{key: 'ethics.nameFirst'}]
     if (await findOpenDecision(db, dutySubject, duty.id)) return [{key: 'ethics.problem.waiting'}]
-    return !year.sentOn && (await sendsOwnEthicsReport(db, duty)) ? [{key: 'ethics.sendFirst'}] : []
+    return !year.sentOn && (await isProvinceEthicsReportEnabled(db, duty)) ? [{key: 'ethics.sendFirst'}] : []
   },
   async copy(tx, {from, to}) {
     const {responsible, namedBy = null} = (await findEthicsYear(tx.db, from.id)) ?? {}

@@ -1,7 +1,7 @@
 // A year's planned ethics activities and their outcomes.
 
 import type {Reader, Translate} from '#core'
-import {type AcceptedBy, frozenJsonReader} from '#lib'
+import {type AssertSchemaAccepts, createImmutableJsonReader} from '#lib'
 import {parseNamesAtSubmission} from '#services/approvals'
 import {formatDay} from '#thai'
 import {readEthicsDocumentState} from './document-state.ts'
@@ -11,10 +11,9 @@ import {signedPlanSchema} from './signed-plan.schema.ts'
 type Planned = Awaited<ReturnType<typeof readPlannedActivities>>[number]
 type PlanRow = Pick<Planned, 'id' | 'kind' | 'title' | 'plannedOn' | 'target' | 'notHeldReason'>
 
-export const parseEthicsPlanSnapshot = frozenJsonReader<AcceptedBy<typeof signedPlanSchema, PlanRow[]>>(
-  'signed plan',
-  signedPlanSchema,
-)
+export const parseEthicsPlanSnapshot = createImmutableJsonReader<
+  AssertSchemaAccepts<typeof signedPlanSchema, PlanRow[]>
+>('signed plan', signedPlanSchema)
 
 /** Serialises the planned activities as the JSON snapshot that is stored with an approval request. */
 export const serialiseEthicsPlan = (plan: PlanRow[]): string =>

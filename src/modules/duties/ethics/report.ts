@@ -5,13 +5,13 @@ import {findUnrecordedPeriod} from '#services/settings'
 import {fiscalYearEnd, fiscalYearStart, formatDay} from '#thai'
 import {findDutyYear} from '../duty.store.ts'
 import {
-  ethicsRecordSource,
+  ethicsRecordsStartDateSource,
   findEthicsYear,
   listEthicsActivities,
   listEthicsCasesInPeriod,
   listPublishedAdvice,
 } from './ethics.store.ts'
-import {conductMeasures, ethicsQuestionSubject, ethicsStandardsInForce} from './ethics.ts'
+import {conductBreachSanctions, ethicsQuestionSubject, ethicsStandardsInForce} from './ethics.ts'
 import {buildEthicsPlanTable, buildPlanProgressSection, readSignedEthicsPlan} from './plan.ts'
 
 type EthicsReportRequest = Omit<Parameters<LivePage>[0], 'deps'>
@@ -32,7 +32,7 @@ async function loadSharedContent({db, provinceId, fiscalYear, on, t}: EthicsRepo
   const period = {from: fiscalYearStart(fiscalYear), until: fiscalYearEnd(fiscalYear), today: on}
   // Check here whether the period predates the office's ethics records in Mukda. Other pages use a shared wrapper for
   // this check, but the wrapper would also hide content that does not depend on those records.
-  const unrecorded = await findUnrecordedPeriod(db, ethicsRecordSource, period, t)
+  const unrecorded = await findUnrecordedPeriod(db, ethicsRecordsStartDateSource, period, t)
   const blocks = (withoutActivities: string): LivePageBlock[] => [
     {heading: t('duty.field.responsible'), text: [year.responsible, year.namedBy].filter(Boolean).join(' ตาม')},
     {heading: t('ethics.activities'), ...(rows.length > 0 ? {table: {head, rows}} : {text: withoutActivities})},
@@ -40,7 +40,7 @@ async function loadSharedContent({db, provinceId, fiscalYear, on, t}: EthicsRepo
   return {year, unrecorded, blocks}
 }
 
-export const ethicsCodeLivePage: LivePage = async (context) => {
+export const buildEthicsCodeLivePage: LivePage = async (context) => {
   const {db, provinceId, fiscalYear, on, t} = context
   const found = await loadSharedContent(context)
   if (!found) return null
@@ -70,7 +70,7 @@ export async function buildEthicsReport(context: EthicsReportRequest): Promise<L
   const none = t(unrecorded?.isWhole ? 'setting.records.missing' : 'ethics.none')
   const advice =
     unrecorded?.isWhole && questionCount === 0 ? none : t('ethics.adviceCount', {asked: questionCount, answered})
-  const rows = conductMeasures.map((measure) => [
+  const rows = conductBreachSanctions.map((measure) => [
     t(`misconduct.measure.${measure}`),
     String(cases.found.filter((each) => each.measure === measure).length || none),
   ])

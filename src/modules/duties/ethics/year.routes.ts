@@ -12,7 +12,7 @@ import {
   addEthicsActivity,
   changeEthicsActivity,
   ethicsActivityFields,
-  ethicsResponsibleFields,
+  ethicsResponsiblePersonFields,
   recordEthicsReportSent,
   setEthicsResponsible,
   withdrawEthicsReportSending,
@@ -98,7 +98,7 @@ export function ethicsYearRoutes(router: Routes, deps: Deps): void {
       const opened = await load(ctx)
       return {...opened, row: await findEthicsYear(deps.db, opened.duty.id)}
     },
-    fields: ethicsResponsibleFields,
+    fields: ethicsResponsiblePersonFields,
     check: ({namedOn}) => validateDatesNotInFuture({namedOn}, deps),
     values: ({row}) => row ?? {},
     version: ({row}) => row?.version ?? 0,

@@ -1,6 +1,6 @@
 import {type Deps, type RecordedEvent, type Tx, transact} from '#core'
 import {conflict, invalid, invalidField, orNotFound, type Problem, readJson} from '#lib'
-import {assertOfficialStays} from '#modules/personnel'
+import {assertOfficialRemainsInUnit} from '#modules/personnel'
 import type {JobRunner} from '#services/jobs'
 import type {Day} from '#thai'
 import {duties, dutyItems, listAutoCompletableDutyItems, listDutyEvidence, listDutyItems} from '../duty.store.ts'
@@ -39,7 +39,12 @@ async function requireValidOwner(
 ): Promise<DutyItemOwner> {
   const owner = (await listPossibleItemOwners(tx.db, provinceId, tx.today)).find((each) => each.id === id)
   if (!owner) throw invalidField('ownerId', 'dutyItem.ownerUnknown')
-  await assertOfficialStays(tx.db, 'ownerId', {...owner, unitId: null}, ...dueDays.flatMap((day) => [tx.today, day]))
+  await assertOfficialRemainsInUnit(
+    tx.db,
+    'ownerId',
+    {...owner, unitId: null},
+    ...dueDays.flatMap((day) => [tx.today, day]),
+  )
   return owner
 }
 
@@ -198,7 +203,7 @@ async function syncCompletions(tx: Tx, completions: Map<string, AutoCompletionRu
  * Creates the listener that updates automatically completed items. Any event on a duty year, such as opening it or
  * updating its checklist, rechecks every completion.
  */
-export const createCompletionListener =
+export const createItemAutoCompletionListener =
   (deps: Deps) =>
   (tx: Tx, events: readonly RecordedEvent[]): Promise<void> => {
     const isAffected = ({hears}: AutoCompletionRule) =>

@@ -1,7 +1,7 @@
 // Queries for who can own a duty item, and whether an owner has left.
 import {type SqlBool, sql} from 'kysely'
 import type {Reader} from '#core'
-import {leftService} from '#modules/personnel'
+import {leftServiceStatus} from '#modules/personnel'
 import {selectRoleHolders} from '#services/accounts'
 import {compareThaiText, type Day} from '#thai'
 import {provinceStaffRoles} from '../duty.store.ts'
@@ -10,7 +10,7 @@ import {provinceStaffRoles} from '../duty.store.ts'
  * An SQL condition that is true if the account is closed or its official has left the service. The query must join
  * `account` and `official`.
  */
-export const hasOwnerLeft = sql<SqlBool>`(account.closed_at is not null or coalesce(official.status, '') = ${leftService})`
+export const ownerHasLeftCondition = sql<SqlBool>`(account.closed_at is not null or coalesce(official.status, '') = ${leftServiceStatus})`
 
 export type DutyItemOwner = {id: string; name: string; unit: string | null; officialId: string | null}
 
@@ -22,7 +22,7 @@ export async function listPossibleItemOwners(db: Reader, provinceId: string, day
     .leftJoin('official', 'official.id', 'account.officialId')
     .leftJoin('unit', 'unit.id', 'official.unitId')
     .select(['account.id', 'account.name', 'account.officialId', 'unit.name as unit'])
-    .where((where) => where.not(hasOwnerLeft))
+    .where((where) => where.not(ownerHasLeftCondition))
     .where((where) =>
       where.or([
         where('unit.provinceId', '=', provinceId),

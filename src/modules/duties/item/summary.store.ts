@@ -2,7 +2,7 @@
 import {type Ability, cachedQuery, createRowPrecheck, type Reader, type SqlCondition, visible} from '#core'
 import type {Day} from '#thai'
 import {dutyItemSubject} from '../duty.ts'
-import {hasOwnerLeft} from './owner.store.ts'
+import {ownerHasLeftCondition} from './owner.store.ts'
 
 const selectItemSummaries = (db: Reader) =>
   db
@@ -11,7 +11,7 @@ const selectItemSummaries = (db: Reader) =>
     .leftJoin('account', 'account.id', 'dutyItem.ownerId')
     .leftJoin('official', 'official.id', 'account.officialId')
     .select(['dutyItem.id', 'dutyId', 'code', 'dutyItem.title', 'dutyItem.state', 'dueOn', 'doneOn'])
-    .select(['duty.kind', 'duty.fiscalYear', 'account.name as owner', hasOwnerLeft.as('ownerLeft')])
+    .select(['duty.kind', 'duty.fiscalYear', 'account.name as owner', ownerHasLeftCondition.as('ownerLeft')])
     .select(({selectFrom, fn}) =>
       selectFrom('dutyEvidence')
         .select(fn.countAll<number>().as('count'))
@@ -45,7 +45,7 @@ export const listOpenItemsByAccount = cachedQuery((db: Reader, {accountId}: {acc
 const laggingRows = cachedQuery((db: Reader, {rows, today}: {rows: SqlCondition; today: Day}) =>
   selectOpenItems(db)
     .where(rows)
-    .where((where) => where.or([where('dueOn', '<', today), where('ownerId', 'is', null), hasOwnerLeft])),
+    .where((where) => where.or([where('dueOn', '<', today), where('ownerId', 'is', null), ownerHasLeftCondition])),
 )
 
 /** Lists the open duty items that are overdue, unassigned, or owned by someone who has left. */

@@ -27,7 +27,7 @@ import {
   maxDutyItems,
 } from './list.ts'
 import {isChecklistUnconfirmed} from './warning.ts'
-import {type ChosenPages, checklistTableForm, parseChecklistTable} from './workbook.ts'
+import {buildChecklistImportFormat, type LivePageByItemPosition, parseChecklistTable} from './workbook.ts'
 
 export const newDutyItemColumns = ({id, unitId, kind}: DutyTable) =>
   ({dutyId: id, unitId, kind, state: 'open', met: '[]'}) as const
@@ -121,7 +121,7 @@ export async function replaceChecklist(
   deps: Deps,
   id: string,
   table: ParsedTable,
-  edit: Edit & {chosenPages: ChosenPages},
+  edit: Edit & {chosenPages: LivePageByItemPosition},
 ): Promise<void> {
   const context = await beginChecklistEdit(tx, deps, id, edit)
   await applyChecklistChanges(
@@ -143,7 +143,7 @@ export async function buildChecklistImport(
   return {
     office: {area: 'duties', unitId: duty.unitId},
     from: {label: 'dutyList.form.workbook.title', href: checklistWorkbookPath(id)},
-    form: checklistTableForm(await loadChecklistContext(deps, deps.db, duty)),
+    form: buildChecklistImportFormat(await loadChecklistContext(deps, deps.db, duty)),
     take: async (_, sent) => ({location: `${checklistWorkbookPath(id)}/${sent.id}`}),
   }
 }

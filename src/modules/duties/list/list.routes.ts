@@ -33,7 +33,7 @@ import {
 import {describeChecklistChanges} from './list.page.ts'
 import {diffChecklist, maxDutyItems} from './list.ts'
 import {isChecklistUnconfirmed, withChecklistWarning} from './warning.ts'
-import {checklistTableForm, parseChecklistTable, writeChecklistWorkbook} from './workbook.ts'
+import {buildChecklistImportFormat, parseChecklistTable, writeChecklistWorkbook} from './workbook.ts'
 
 export const withChecklistContext = async <Opened extends DutyYearContext>(opened: Opened) => ({
   ...opened,
@@ -47,7 +47,7 @@ async function loadUploadedChecklist(ctx: Ctx, deps: Deps) {
   if (sent?.kind !== 'duty-list' || sent.about.id !== year.duty.id) throw notFound()
   if (!can(year.caller.ability, 'read', 'SentTable', sent)) throw notFound()
   const {bytes, answers} = await loadUploadedFile(deps, id)
-  const table = await parseTableFile(deps, bytes, checklistTableForm(year.context), answers, sent.name)
+  const table = await parseTableFile(deps, bytes, buildChecklistImportFormat(year.context), answers, sent.name)
   try {
     return {...year, sent, table, list: await parseChecklistTable(table, year.context), problems: null}
   } catch (error) {

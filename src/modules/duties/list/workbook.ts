@@ -1,7 +1,7 @@
 // Exports and imports a duty year's checklist as a workbook with one row per item.
 import {invalidField, readJson} from '#lib'
 import {writeWorkbook} from '#lib/sheets'
-import type {Column, ImportTableDefinition, ParsedTable, Vocabulary} from '#lib/tables'
+import type {Column, ColumnAllowedValues, ImportTableDefinition, ParsedTable} from '#lib/tables'
 import {readAllRowsOrReject} from '#services/imports'
 import {fiscalYearEnd} from '#thai'
 import {parseFields} from '#web'
@@ -15,10 +15,10 @@ import {
 } from './list.fields.ts'
 import {type ChecklistItem, isOnChecklist, matchChecklistEntries, maxDutyItems, normaliseItemTitle} from './list.ts'
 
-export function checklistTableForm({duty, levels, pages}: ChecklistContext): ImportTableDefinition {
+export function buildChecklistImportFormat({duty, levels, pages}: ChecklistContext): ImportTableDefinition {
   const all = pages()
   const unknown = {problem: {key: 'form.choiceUnknown'}, hint: null, choices: () => all}
-  const livePages: Vocabulary = {
+  const livePages: ColumnAllowedValues = {
     name: 'livePage',
     all,
     read: (text) => all.find(({label}) => normaliseItemTitle(label) === normaliseItemTitle(text))?.value ?? unknown,
@@ -48,7 +48,7 @@ export function checklistTableForm({duty, levels, pages}: ChecklistContext): Imp
 }
 
 export function writeChecklistWorkbook(context: ChecklistContext) {
-  const {columns} = checklistTableForm(context)
+  const {columns} = buildChecklistImportFormat(context)
   const labels = new Map(context.pages().map(({value, label}) => [value, label]))
   const rows = context.items.filter(isOnChecklist).map((item) => {
     const values = Object.assign(checklistEntryValues(item), {page: labels.get(item.page ?? '') ?? null})
@@ -78,7 +78,7 @@ function mergeItemRows({rows}: ParsedTable, columns: readonly Column[]): ParsedT
 }
 
 /** The live pages that the user chose in the preview, keyed by item position. Null means that the item has no page. */
-export type ChosenPages = ReadonlyMap<number, string | null>
+export type LivePageByItemPosition = ReadonlyMap<number, string | null>
 
 /**
  * Parses an uploaded table into checklist items.
@@ -87,9 +87,9 @@ export type ChosenPages = ReadonlyMap<number, string | null>
 export async function parseChecklistTable(
   table: ParsedTable,
   context: ChecklistContext,
-  chosenPages?: ChosenPages,
+  chosenPages?: LivePageByItemPosition,
 ): Promise<ChecklistItem[]> {
-  const {columns} = checklistTableForm(context)
+  const {columns} = buildChecklistImportFormat(context)
   const fields = checklistEntryFields(context)
   const codes = new Set<string>()
   const rows = await readAllRowsOrReject({...table, rows: mergeItemRows(table, columns)}, columns, (values) => {

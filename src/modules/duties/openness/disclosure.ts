@@ -1,7 +1,7 @@
 // A disclosure is what the office publishes for an item of the Integrity and Transparency Assessment (ITA): a snapshot
 // of live pages, files, or a link.
 import {z} from 'zod'
-import {type AcceptedBy, frozenJsonReader, type Json, readJson} from '#lib'
+import {type AssertSchemaAccepts, createImmutableJsonReader, type Json, readJson} from '#lib'
 import type {LivePageBlock} from '#services/live-pages'
 import {addYears, type Day, isDay} from '#thai'
 import {type DutyItemTable, type DutyTable, dutyItemPath, dutyPath} from '../duty.ts'
@@ -63,10 +63,9 @@ export type DisclosureScoreTable = ItemRowColumns & {
 
 export type DisclosurePart = {name: string; title: string; fiscalYear: number; blocks: LivePageBlock[]}
 
-export const parseDisclosureSnapshot = frozenJsonReader<AcceptedBy<typeof publishedPartsSchema, DisclosurePart[]>>(
-  'published parts',
-  publishedPartsSchema,
-)
+export const parseDisclosureSnapshot = createImmutableJsonReader<
+  AssertSchemaAccepts<typeof publishedPartsSchema, DisclosurePart[]>
+>('published parts', publishedPartsSchema)
 
 /** A generated page that should be part of an item's disclosure but has no content, with the reason. */
 export type MissingDisclosurePart = {page: string; fiscalYear: number; reason: LivePageBlock['missingBecause']}

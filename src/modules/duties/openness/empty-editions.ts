@@ -1,6 +1,6 @@
 // Finds published editions that contain no figures. Earlier releases treated such pages as ready to publish.
 
-import {addRecordCoverageNote, collectLivePages, type LivePageBlock} from '#services/live-pages'
+import {addIncompleteRecordsNote, collectLivePages, type LivePageBlock} from '#services/live-pages'
 import type {DutyPageContext} from '../kind-hooks.ts'
 import {readCurrentDisclosureContents} from './disclosure.store.ts'
 import {parseDisclosureSnapshot} from './disclosure.ts'
@@ -35,7 +35,7 @@ export async function listItemIdsWithEmptyDisclosure(
     const request = {db: deps.db, fiscalYear: part.fiscalYear, on: deps.clock.today(), t}
     if (
       lacksFigures(part.blocks) ||
-      (counts && lacksFigures(await addRecordCoverageNote(request, counts, part.blocks)))
+      (counts && lacksFigures(await addIncompleteRecordsNote(request, counts, part.blocks)))
     )
       itemIds.push(itemId)
   }

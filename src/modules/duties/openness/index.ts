@@ -8,14 +8,14 @@ import {
   integrityPlanPage,
   integrityReportPage,
 } from './measure/measure.live.ts'
-import {integrityMeasureEntity, itaResults, measureTasks} from './measure/measure.ts'
+import {integrityMeasureEntity, itaResults, listDueIntegrityMeasureTasks} from './measure/measure.ts'
 import {hasPublicDisclosures} from './open.routes.ts'
 
 export {loadOpennessComplianceFacts} from './year-facts.ts'
 
 export const openness = {
   records: {...integrityMeasureEntity.record, ...itaResults.record},
-  tasks: [{concerns: audienceWithPermission('edit', 'IntegrityMeasure'), read: measureTasks}],
+  tasks: [{concerns: audienceWithPermission('edit', 'IntegrityMeasure'), read: listDueIntegrityMeasureTasks}],
   portal: {
     under: 'open',
     label: 'openness.public.title',

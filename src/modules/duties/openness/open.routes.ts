@@ -5,9 +5,9 @@ import {type Deps, translator} from '#core'
 import {notFound, orNotFound} from '#lib'
 import {findRootUnitId} from '#modules/compliance'
 import {filesOfRecord, formatFileSize, sendFile} from '#services/files'
-import {addRecordCoverageNote, collectLivePages, type LivePageBlock} from '#services/live-pages'
+import {addIncompleteRecordsNote, collectLivePages, type LivePageBlock} from '#services/live-pages'
 import {readSetting} from '#services/settings'
-import {type Ctx, type DefinePages, listPortals, show, translatorFor} from '#web'
+import {type Ctx, listPortals, type PageRouteRegistrar, show, translatorFor} from '#web'
 import {dutyEvidenceSubject} from '../duty.ts'
 import {findDisclosure, listPublishedItems, listPublishedYears} from './disclosure.store.ts'
 import {
@@ -18,7 +18,7 @@ import {
 } from './disclosure.ts'
 import {buildDisclosurePartsModel} from './parts.page.ts'
 
-export const publicDisclosureRoutes: DefinePages = (router, deps) => {
+export const publicDisclosureRoutes: PageRouteRegistrar = (router, deps) => {
   router.get(publicDisclosurePath(), (ctx) => showYear(ctx, deps))
   router.get(`${publicDisclosurePath()}/:year`, (ctx) => showYear(ctx, deps))
   router.get(`${publicDisclosurePath()}/:year/:code`, (ctx) => showItem(ctx, deps))
@@ -85,12 +85,12 @@ async function annotateUnrecordedPeriods(deps: Deps, content: DisclosurePart[]):
   for (const part of content) {
     const {counts, alsoCounts} = collectLivePages(deps).get(part.name) ?? {}
     if (alsoCounts) {
-      const [note] = await addRecordCoverageNote({...today, fiscalYear: part.fiscalYear}, alsoCounts, [])
+      const [note] = await addIncompleteRecordsNote({...today, fiscalYear: part.fiscalYear}, alsoCounts, [])
       if (note && !part.blocks.some(({text}) => text === note.text))
         part.blocks = [note, ...part.blocks.map(markBlockUnrecorded)]
     }
     if (!counts) continue
-    const blocks = await addRecordCoverageNote({...today, fiscalYear: part.fiscalYear}, counts, part.blocks)
+    const blocks = await addIncompleteRecordsNote({...today, fiscalYear: part.fiscalYear}, counts, part.blocks)
     const wasWarned = blocks[0]?.text === part.blocks[0]?.text
     part.blocks = wasWarned ? blocks : blocks.map(markBlockUnrecorded)
   }

@@ -14,7 +14,7 @@ import type {DutyKindHooks} from '../kind-hooks.ts'
 import {findImprovementTargetCode, type PmqaCriterion, type PmqaYear} from './evaluation.ts'
 import {loadPmqaYearById, loadPmqaYears, pmqaAnswers, pmqaAssessments} from './pmqa.store.ts'
 import {
-  type CheckPointClaims,
+  type EvidenceIdByCheckPoint,
   hasReachedPmqaStage,
   type PmqaAnswerTexts,
   pmqaAnswerParts,
@@ -35,7 +35,7 @@ export function requirePmqaCriterion({asked}: PmqaYear, itemId: string): PmqaCri
 
 /** The form value for a check point that is claimed as met but has no evidence yet. */
 export const noEvidenceChoice = 'bare'
-export const livePageChoiceValue = (page: string): string => `page:${page}`
+export const toLivePageOptionValue = (page: string): string => `page:${page}`
 
 /**
  * A claim that a check point is met. `field` is the form field for errors. `by` is an evidence ID, a suggested live
@@ -73,7 +73,7 @@ async function resolveClaimEvidence(
   if (criterion.evidence.some(({id}) => id === by)) return by
   const live = {
     form: 'page',
-    page: criterion.pages.find((page) => livePageChoiceValue(page) === by) ?? '',
+    page: criterion.pages.find((page) => toLivePageOptionValue(page) === by) ?? '',
     fiscalYear,
   } as const
   if (!(await generateLivePage(deps, tx.db, criterion.item.unitId, live)))
@@ -97,7 +97,7 @@ export async function savePmqaAnswer(tx: Tx, deps: Deps, itemId: string, input: 
   // The form hides the check points while the checklist is unconfirmed, and so submits none. Keep the stored record of
   // which check points are met, because it is needed again once the checklist is confirmed.
   const isHidden = !pmqaYear.computed && input.claims.length === 0
-  const claims: CheckPointClaims = isHidden ? readJson(criterion.answer?.claims ?? '{}') : {}
+  const claims: EvidenceIdByCheckPoint = isHidden ? readJson(criterion.answer?.claims ?? '{}') : {}
   for (const claim of input.claims)
     claims[claim.point] = await resolveClaimEvidence(tx, deps, criterion, pmqaYear.duty.fiscalYear, claim)
   const {approach, deployment, outcome} = input

@@ -10,15 +10,15 @@ import {dutyOwnerOptions, listPossibleItemOwners} from '../item/owner.store.ts'
 import {withChecklistWarning} from '../list/warning.ts'
 import {requireDutyItem} from '../year/load.ts'
 import {
-  livePageChoiceValue,
   noEvidenceChoice,
   planPmqaImprovement,
   requirePmqaCriterion,
   savePmqaAnswer,
+  toLivePageOptionValue,
   validatePmqaAnswerTexts,
 } from './answer.actions.ts'
 import {buildCheckPointEvidenceFields, checkPointFieldName, pmqaAnswerFields} from './pmqa.fields.ts'
-import {listNextCheckPoints} from './pmqa.page.ts'
+import {listNextUnmetCheckPoints} from './pmqa.page.ts'
 import {buildPmqaItemDocument} from './pmqa.paper.ts'
 import {loadPmqaYear} from './pmqa.store.ts'
 import {pmqaAnswerParts, pmqaItemPath, pmqaPageLimits} from './pmqa.ts'
@@ -89,7 +89,7 @@ export function pmqaAnswerRoutes(router: Routes, deps: Deps): void {
       ownerId: {options: dutyOwnerOptions(await listPossibleItemOwners(deps.db, item.unitId, deps.clock.today()))},
     }),
     values: ({standing, criterion, item}) => ({
-      opportunity: listNextCheckPoints(standing, criterion).join(' · '),
+      opportunity: listNextUnmetCheckPoints(standing, criterion).join(' · '),
       ownerId: item.ownerId,
     }),
     check: ({dueOn}, {duty}) =>
@@ -117,7 +117,7 @@ async function evidenceOptions({deps, duty: {unitId, fiscalYear}, criterion, t}:
     ...criterion.evidence.map(({id, title}) => ({value: id, label: t('pmqa.metBy', {evidence: title})})),
     ...others
       .filter((_, at) => drawn[at])
-      .map((page) => ({value: livePageChoiceValue(page), label: t('pmqa.metByPage', {page})})),
+      .map((page) => ({value: toLivePageOptionValue(page), label: t('pmqa.metByPage', {page})})),
     {value: noEvidenceChoice, label: t('pmqa.point.bare')},
   ]
 }

@@ -1,6 +1,6 @@
 // Evaluates a PMQA year: the checklist's criteria, which check points are met, and the resulting scores.
 import {z} from 'zod'
-import {type AcceptedBy, frozenJsonReader, readJson} from '#lib'
+import {type AssertSchemaAccepts, createImmutableJsonReader, readJson} from '#lib'
 import type {DutyEvidenceTable, DutyItemTable, DutyTable} from '../duty.ts'
 import {pmqaScoringSnapshotSchema} from './frozen-marks.schema.ts'
 import {type PmqaAnswerTable, type PmqaAssessmentTable, type PmqaStage, pmqaAnswerParts} from './pmqa.ts'
@@ -8,7 +8,7 @@ import {
   type CheckPointCount,
   calculatePmqaItemScore,
   calculatePmqaTotals,
-  exactScore,
+  createScoreFraction,
   type PmqaLevel,
   roundToHundredths,
 } from './score.ts'
@@ -58,10 +58,9 @@ export type PmqaScoringData = {
   ownTotals?: string | null
 }
 
-export const parsePmqaScoringSnapshot = frozenJsonReader<AcceptedBy<typeof pmqaScoringSnapshotSchema, PmqaScoringData>>(
-  'frozen marks',
-  pmqaScoringSnapshotSchema,
-)
+export const parsePmqaScoringSnapshot = createImmutableJsonReader<
+  AssertSchemaAccepts<typeof pmqaScoringSnapshotSchema, PmqaScoringData>
+>('frozen marks', pmqaScoringSnapshotSchema)
 
 /**
  * Calculates the item, category and overall scores. `overrides` maps item codes to scores in hundredths that replace
@@ -77,7 +76,7 @@ export function calculatePmqaScores(
     return {
       code,
       category,
-      score: score === undefined ? calculatePmqaItemScore(levels, counts) : exactScore(score, 100),
+      score: score === undefined ? calculatePmqaItemScore(levels, counts) : createScoreFraction(score, 100),
     }
   })
   return {

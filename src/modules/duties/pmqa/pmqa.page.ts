@@ -16,7 +16,7 @@ import {findImprovementTargetCode, type PmqaCriterion, type PmqaYear} from './ev
 import {buildPmqaProfileBlocks, buildPmqaScoreTable} from './pmqa.paper.ts'
 import {loadPmqaYear, loadPmqaYearAndPrevious} from './pmqa.store.ts'
 import {hasReachedPmqaStage, pmqaAnswerParts, pmqaItemPath, pmqaStages, pmqaYearPath} from './pmqa.ts'
-import {formatPmqaScore, isLevelBlocked, toIndicatorScore} from './score.ts'
+import {formatPmqaScore, isBlockedByLowerLevels, toIndicatorScore} from './score.ts'
 import {describeScoreBasis} from './score-basis.ts'
 import {describeScoreTableBasis, listPmqaScoringWarnings} from './warnings.ts'
 
@@ -27,7 +27,7 @@ export const buildWarningsCallout = (texts: string[]) =>
     : null
 
 /** The check points to meet next: those of the lowest level that is not complete. */
-export const listNextCheckPoints = ({computed}: PmqaYear, {checks}: PmqaCriterion): string[] =>
+export const listNextUnmetCheckPoints = ({computed}: PmqaYear, {checks}: PmqaCriterion): string[] =>
   (computed ? checks : [])
     .map((level) => level.flatMap(({point, by}) => (by ? [] : [point])))
     .find(({length}) => length > 0) ?? []
@@ -136,7 +136,7 @@ async function buildYearSection(reading: DutyPageContext): Promise<DutySection> 
       href: dutyItemPath(each.item.id),
       own: scoreText(computed?.items.get(each.item.code)),
       assessor: scoreText(assessedItems.get(each.item.code)),
-      gaps: listNextCheckPoints(now, each).join(' · '),
+      gaps: listNextUnmetCheckPoints(now, each).join(' · '),
       planned: [...closes.values()].includes(each.item.code),
       plan: may.keep ? pmqaItemPath(each.item.id, 'gap') : null,
     })),
@@ -174,7 +174,7 @@ function buildLevelModels({levels}: PmqaYear, {checks, counts}: PmqaCriterion, t
   return checks.map((level, at) => ({
     name: `${levels[at]?.name} ${counts[at]?.done}/${counts[at]?.all}`,
     points: level.map(({point, claimed, by}) => {
-      const is = by ? (isLevelBlocked(levels, counts, at) ? 'shut' : 'met') : claimed ? 'bare' : 'unmet'
+      const is = by ? (isBlockedByLowerLevels(levels, counts, at) ? 'shut' : 'met') : claimed ? 'bare' : 'unmet'
       const tone = {met: 'good', shut: 'attention', bare: 'attention', unmet: 'neutral'}[is]
       return {point, is, tone, note: t(`pmqa.point.${is}`, {evidence: by?.title ?? ''})}
     }),

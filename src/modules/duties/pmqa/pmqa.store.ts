@@ -1,6 +1,6 @@
-import {type Reader, type RecordBatch, readBatch, translator, withEvents} from '#core'
+import {type Reader, type RecordBatchSelector, readBatch, translator, withEvents} from '#core'
 import {readJson} from '#lib'
-import {leftService} from '#modules/personnel'
+import {leftServiceStatus} from '#modules/personnel'
 import {compareThaiText} from '#thai'
 import {dutyById, findDutyYear} from '../duty.store.ts'
 import {type DutyTable, dutyItemSubject, dutySubject} from '../duty.ts'
@@ -89,7 +89,7 @@ export async function loadPmqaYearAndPrevious(db: Reader, unitId: string, fiscal
   return years.map((year) => all.find(({duty}) => duty === year))
 }
 
-export function loadPmqaYearsForRuleCheck(db: Reader, which: RecordBatch) {
+export function loadPmqaYearsForRuleCheck(db: Reader, which: RecordBatchSelector) {
   const rows = db.selectFrom('duty').selectAll().where('kind', '=', 'pmqa').where('destroyedOn', 'is', null)
   return readBatch(rows, 'id', which)
 }
@@ -107,7 +107,7 @@ export async function countStaffByLevel(db: Reader, provinceId: string): Promise
     .select(columns)
     .select(({fn}) => fn.countAll<number>().as('count'))
     .where('unitId', 'in', db.selectFrom('unit').select('id').where('provinceId', '=', provinceId))
-    .where('status', '<>', leftService)
+    .where('status', '<>', leftServiceStatus)
     .groupBy(columns)
     .execute()
   return rows

@@ -88,12 +88,12 @@ export type PmqaAnswerTable = YearRowColumns &
     itemId: string
     /** The sections of the organisation profile that this answer relates to, as a JSON list. */
     ties: Json<(keyof PmqaProfile)[]>
-    /** The check points claimed as met (`CheckPointClaims`), as JSON. */
-    claims: Json<CheckPointClaims>
+    /** The check points claimed as met (`EvidenceIdByCheckPoint`), as JSON. */
+    claims: Json<EvidenceIdByCheckPoint>
   }
 
 /** Maps the text of each check point claimed as met to its evidence's ID, or to '' if it has no evidence yet. */
-export type CheckPointClaims = Record<string, string>
+export type EvidenceIdByCheckPoint = Record<string, string>
 
 export type PmqaStaffCount = {kind: string; level: string; count: number}
 

@@ -11,32 +11,44 @@ export type PmqaLevel = {name: string; worth: number; gated: boolean; from: numb
 /** How many check points of one level are met. */
 export type CheckPointCount = {done: number; all: number}
 
-export type ExactScore = {over: bigint; under: bigint}
+export type ScoreFraction = {over: bigint; under: bigint}
 
-export const exactScore = (over: number, under = 1): ExactScore => ({over: BigInt(over), under: BigInt(under)})
+export const createScoreFraction = (over: number, under = 1): ScoreFraction => ({
+  over: BigInt(over),
+  under: BigInt(under),
+})
 
-const sum = (scores: readonly ExactScore[]): ExactScore =>
-  scores.reduce((a, b) => ({over: a.over * b.under + b.over * a.under, under: a.under * b.under}), exactScore(0))
+const sum = (scores: readonly ScoreFraction[]): ScoreFraction =>
+  scores.reduce(
+    (a, b) => ({over: a.over * b.under + b.over * a.under, under: a.under * b.under}),
+    createScoreFraction(0),
+  )
 
-function mean(scores: readonly ExactScore[]): ExactScore {
+function mean(scores: readonly ScoreFraction[]): ScoreFraction {
   const {over, under} = sum(scores)
   return {over, under: under * BigInt(scores.length || 1)}
 }
 
 /** Rounds an exact score to hundredths, with halves rounded up. */
-export const roundToHundredths = ({over, under}: ExactScore): number => Number((over * 200n + under) / (under * 2n))
+export const roundToHundredths = ({over, under}: ScoreFraction): number => Number((over * 200n + under) / (under * 2n))
 
 export const formatPmqaScore = (score: number): string => (score / 100).toFixed(2)
 
-export const isLevelBlocked = (levels: readonly PmqaLevel[], counts: readonly CheckPointCount[], at: number): boolean =>
-  levels[at]?.gated === true && counts.slice(0, at).some(({done, all}) => done < all)
+export const isBlockedByLowerLevels = (
+  levels: readonly PmqaLevel[],
+  counts: readonly CheckPointCount[],
+  at: number,
+): boolean => levels[at]?.gated === true && counts.slice(0, at).some(({done, all}) => done < all)
 
-export const calculatePmqaItemScore = (levels: readonly PmqaLevel[], counts: readonly CheckPointCount[]): ExactScore =>
+export const calculatePmqaItemScore = (
+  levels: readonly PmqaLevel[],
+  counts: readonly CheckPointCount[],
+): ScoreFraction =>
   sum(
     counts.map(({done, all}, at) =>
-      isLevelBlocked(levels, counts, at) || done === 0
-        ? exactScore(0)
-        : exactScore((levels[at]?.worth ?? 0) * done, all),
+      isBlockedByLowerLevels(levels, counts, at) || done === 0
+        ? createScoreFraction(0)
+        : createScoreFraction((levels[at]?.worth ?? 0) * done, all),
     ),
   )
 
@@ -47,7 +59,7 @@ export const maxPmqaScore = (levels: readonly PmqaLevel[]): number =>
  * Calculates the totals in hundredths. A category's score is the mean of its items, and the overall score is the mean
  * of the categories.
  */
-export function calculatePmqaTotals(scored: readonly {category: number; score: ExactScore}[]) {
+export function calculatePmqaTotals(scored: readonly {category: number; score: ScoreFraction}[]) {
   const means = [...Map.groupBy(scored, ({category}) => category)].map(
     ([category, items]) => [category, mean(items.map(({score}) => score))] as const,
   )
@@ -70,6 +82,9 @@ export function toIndicatorScore(levels: readonly PmqaLevel[], overall: number):
   if (!low) return null
   const high = levels[levels.indexOf(low) + 1]
   if (!high) return low.indicator * 100
-  const above = exactScore((overall - low.from * 100) * (high.indicator - low.indicator), (high.from - low.from) * 100)
+  const above = createScoreFraction(
+    (overall - low.from * 100) * (high.indicator - low.indicator),
+    (high.from - low.from) * 100,
+  )
   return low.indicator * 100 + roundToHundredths(above)
 }

@@ -43,7 +43,7 @@ const createPermissionCheck = (ability: Ability, subject: DutySubject, row: obje
  * `above` holds the breadcrumbs for its subpages.
  * @throws Refusal not-found; forbidden
  */
-export async function requireDutyYearOrDestroyed(
+export async function requireDutyYearIncludingDestroyed(
   ctx: Ctx,
   deps: Deps,
   action: Action<DutySubject> = 'read',
@@ -56,8 +56,8 @@ export async function requireDutyYearOrDestroyed(
 }
 
 /** Loads the duty year in the URL. A destroyed year is not found, because it has no subpages. */
-export async function requireDutyYear(...args: Parameters<typeof requireDutyYearOrDestroyed>) {
-  const read = await requireDutyYearOrDestroyed(...args)
+export async function requireDutyYear(...args: Parameters<typeof requireDutyYearIncludingDestroyed>) {
+  const read = await requireDutyYearIncludingDestroyed(...args)
   if (read.duty.destroyedOn) throw notFound()
   return read
 }

@@ -20,7 +20,7 @@ import {
   wantsJson,
   withdrawalForm,
 } from '#web'
-import {requiredTickedIds} from '#web/fields'
+import {requiredCheckboxIdsSchema} from '#web/fields'
 import {dutyName, findDutyProvinceId, listDutyItems} from '../duty.store.ts'
 import {type DutyKind, type DutyTable, dutiesPath, dutyKinds, dutyPath, dutySubject} from '../duty.ts'
 import {dutyForms, dutyReasonFields} from '../forms.ts'
@@ -33,7 +33,12 @@ import {isChecklistFrozen} from '../list/list.actions.ts'
 import {describeChecklistChanges} from '../list/list.page.ts'
 import {type Checklist, diffChecklist, loadChecklist} from '../list/list.ts'
 import {buildChecklistWarning, buildChecklistWarningNotes, hasYearlyChecklist} from '../list/warning.ts'
-import {buildDutySectionsModel, type DutyYearContext, requireDutyYear, requireDutyYearOrDestroyed} from './load.ts'
+import {
+  buildDutySectionsModel,
+  type DutyYearContext,
+  requireDutyYear,
+  requireDutyYearIncludingDestroyed,
+} from './load.ts'
 import {
   adoptUpdatedChecklist,
   closeDuty,
@@ -108,7 +113,7 @@ export function dutyYearRoutes(router: Routes, deps: Deps): void {
     fields: {
       ownerId: field.reference({label: 'dutyItem.field.owner'}),
       dueOn: field.plannedDay({label: 'dutyItem.field.dueOn', help: 'duty.keepsDays', optional: true}),
-      items: field.custom({kind: 'checkboxes', label: 'duty.items'}, requiredTickedIds()),
+      items: field.custom({kind: 'checkboxes', label: 'duty.items'}, requiredCheckboxIdsSchema()),
     },
     widgets: async (year) => ({
       ownerId: {options: dutyOwnerOptions(await listPossibleItemOwners(deps.db, year.duty.unitId, deps.clock.today()))},
@@ -211,7 +216,7 @@ function paginateItems(ctx: Ctx, id: string, all: DutyItemSummary[]) {
 }
 
 async function showYear(ctx: Ctx, deps: Deps): Promise<void> {
-  const reading = await requireDutyYearOrDestroyed(ctx, deps)
+  const reading = await requireDutyYearIncludingDestroyed(ctx, deps)
   const {duty, caller, may, lang, t, above} = reading
   const {id, kind, fiscalYear, closedOn} = duty
   const today = deps.clock.today()

@@ -100,7 +100,7 @@ export const appealDecidedStep = defineStepKind({
     ),
     outcome: ask.singleChoice(ask.translatedChoices('appeal.outcome', outcomes)),
     penalty: ask.optionalSingleChoice(listRulingPenaltyChoices(at), {help: 'appeal.appeal-decided.penaltyHelp'}),
-    ocscAsked: ask.flag(),
+    ocscAsked: ask.checkboxQuestion(),
   }),
   details(at, {by, outcome, penalty, ocscAsked}, refuse) {
     const was = findPenaltyInForce(at)?.details.penalty ?? 'ภาคทัณฑ์'

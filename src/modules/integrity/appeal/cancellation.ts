@@ -2,14 +2,14 @@
 // proceedings restart.
 import {civilServiceAct} from '../acts.ts'
 import {findAccusedLeavingDate} from '../branch/basis.ts'
-import {listStepsAcrossRestarts} from '../docket/state.ts'
+import {listStepsIncludingEarlierProceedings} from '../docket/state.ts'
 import {findLastBindingRuling, findPenaltyInForce, findStepRequiredByRuling} from '../penalty/case-status.ts'
 import * as filing from '../penalty/filing.ts'
 import {formatPayRestoration} from '../penalty/penalty.paper.ts'
 import {findPenaltyDeadlineAfterLeaving} from '../penalty/penalty.ts'
 import * as say from '../penalty/wording.ts'
 import * as ask from '../step/ask.ts'
-import {defineStepKind, markStepAsNextIf} from '../step/step.ts'
+import {defineStepKind, markStepAsRequiredIf} from '../step/step.ts'
 import {buildStepDocumentBody} from '../step/step-wording.ts'
 
 const appealStepDefaults = {area: 'appeal', about: 'accused', by: 'edit', words: 'optional'} as const
@@ -19,7 +19,7 @@ export const penaltyCancelledStep = defineStepKind({
   kind: 'penalty-cancelled',
   signed: true,
   handed: true,
-  when: (now) => markStepAsNextIf(findStepRequiredByRuling(now) === 'penalty-cancelled'),
+  when: (now) => markStepAsRequiredIf(findStepRequiredByRuling(now) === 'penalty-cancelled'),
   asks: filing.buildReinstatementQuestions,
   details: async (at, input) => ({
     penaltyStepId: findPenaltyInForce(at)?.id ?? '',
@@ -66,7 +66,8 @@ export const penaltyCancelledStep = defineStepKind({
   async done(tx, at, step) {
     const {effect, penaltyStepId} = step.details
     const cancels =
-      listStepsAcrossRestarts(at, 'penalty-ordered').find(({id}) => id === penaltyStepId)?.details.orderId ?? null
+      listStepsIncludingEarlierProceedings(at, 'penalty-ordered').find(({id}) => id === penaltyStepId)?.details
+        .orderId ?? null
     const payload = {subject: 'ยกเลิกคำสั่งลงโทษ', cites: `มาตรา 105 แห่ง${civilServiceAct}`}
     return {
       orderId: await filing.registerDisciplinaryOrder(tx, at, step, {
@@ -82,7 +83,7 @@ export const penaltyCancelledStep = defineStepKind({
 export const restartProceedingsStep = defineStepKind({
   ...appealStepDefaults,
   kind: 'anew',
-  when: (now) => markStepAsNextIf(findStepRequiredByRuling(now) === 'anew'),
+  when: (now) => markStepAsRequiredIf(findStepRequiredByRuling(now) === 'anew'),
   earliest: (now) => findLastBindingRuling(now)?.step.onDay,
   asks: (at) => ({
     as: ask.singleChoice(

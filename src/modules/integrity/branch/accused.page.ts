@@ -4,7 +4,7 @@ import {type ExpectedDeparture, listExpectedDepartures, loadOfficialPositionsOnD
 import {addMonths, type Day} from '#thai'
 import {newStepPath} from '../docket/docket.ts'
 import type {DocketPageContext, DocketSection} from '../docket/section.ts'
-import {hasAccusedTransferred, listStepsAcrossRestarts} from '../docket/state.ts'
+import {hasAccusedTransferred, listStepsIncludingEarlierProceedings} from '../docket/state.ts'
 import type {AccusedTable} from '../docket/tables.ts'
 import {loadDisciplineLaw} from '../law.ts'
 import {isCaseAwaitingOutcome, isDifferentPosition} from './accused.ts'
@@ -20,7 +20,8 @@ async function listLimitsAfterLeaving({deps, opened, t}: DocketPageContext, who:
   if (findAntiCorruptionFinding({...opened, who})) return [noticeItem(t('branch.limit.finding'))]
   const law = await loadDisciplineLaw({deps, db: deps.db})
   const isAccusedAfter =
-    opened.docket.receivedOn >= left && listStepsAcrossRestarts({...opened, who}, 'inquiry-ordered').length === 0
+    opened.docket.receivedOn >= left &&
+    listStepsIncludingEarlierProceedings({...opened, who}, 'inquiry-ordered').length === 0
   const limit = (name: string, years: number, day: Day | null) =>
     day ? [noticeItem(t(`branch.limit.${name}`, {years, day}))] : []
   const facts = {officialLeftOn: left}
@@ -61,7 +62,7 @@ export const accusedChangesSection: DocketSection = async (reading) => {
   const today = deps.clock.today()
   const watched = opened.accused.filter((who) => {
     const whose = {...opened, who}
-    const isOrdered = listStepsAcrossRestarts(whose, 'suspended', 'penalty-ordered').length > 0
+    const isOrdered = listStepsIncludingEarlierProceedings(whose, 'suspended', 'penalty-ordered').length > 0
     return (
       who.officialId &&
       isCaseAwaitingOutcome(whose) &&
@@ -83,7 +84,7 @@ export const accusedChangesSection: DocketSection = async (reading) => {
     const leaving = leavings.find(isThisAccused)
     if (leaving && (leaving.how !== 'retired' || (leaving.on ?? today) <= addMonths(today, retirementNoticeMonths)))
       notices.push(await leavingNotice(reading, who, leaving))
-    const stated = listStepsAcrossRestarts({...opened, who}, 'post-stated', 'accused-moved').flatMap(
+    const stated = listStepsIncludingEarlierProceedings({...opened, who}, 'post-stated', 'accused-moved').flatMap(
       ({details}) => details.before ?? [],
     )
     if (post && [who, ...stated].every((known) => isDifferentPosition(known, post)))

@@ -87,7 +87,7 @@ export const accusedLeftStep = defineStepKind({
       ({on, how}) => how !== 'moved' && on !== null && on <= at.today,
     )
     return {
-      onDay: ask.day({first: known?.on ? formatDay(known.on, 'th', 'numeric') : ''}),
+      onDay: ask.dateQuestion({first: known?.on ? formatDay(known.on, 'th', 'numeric') : ''}),
       how: ask.singleChoice(ask.translatedChoices('branch.how', ['resigned', 'retired', 'other']), {
         first: known?.how ?? '',
       }),
@@ -101,7 +101,7 @@ export const accusedDiedStep = defineStepKind({
   kind: 'accused-died',
   letter: 'required',
   when: (now) => markStepAsOptionalIf(isCaseAwaitingOutcome(now)),
-  asks: () => ({onDay: ask.day()}),
+  asks: () => ({onDay: ask.dateQuestion()}),
   details: () => ({}),
   done: alertCaseEndedWithoutSignature,
 })

@@ -7,7 +7,7 @@ import {
   deriveProceedingsState,
   findLastStep,
   listApplicableSteps,
-  listStepsAcrossRestarts,
+  listStepsIncludingEarlierProceedings,
   type ProceedingsView,
 } from '../docket/state.ts'
 
@@ -18,7 +18,7 @@ export type ProceedingsBasis = 'inquiry' | 'manifest' | AntiCorruptionFindingSou
  * proceedings restart.
  */
 export const findAntiCorruptionFinding = (whose: ProceedingsView): DocketStep<'finding-received'> | undefined =>
-  listStepsAcrossRestarts(whose, 'finding-received').at(-1)
+  listStepsIncludingEarlierProceedings(whose, 'finding-received').at(-1)
 
 export const determineProceedingsBasis = (whose: ProceedingsView): ProceedingsBasis =>
   findAntiCorruptionFinding(whose)?.details.finder ??
@@ -54,14 +54,14 @@ export const isSeriousOffence = (whose: ProceedingsView): boolean =>
 
 /** Whether the accusation is corruption in office (ทุจริตต่อหน้าที่). */
 export const isCorruptionCase = (whose: ProceedingsView): boolean =>
-  listStepsAcrossRestarts(whose, 'grounds-decided', 'finding-received').at(-1)?.details.corruption ?? false
+  listStepsIncludingEarlierProceedings(whose, 'grounds-decided', 'finding-received').at(-1)?.details.corruption ?? false
 
 /**
  * Returns the date on which the accused left the service other than by a disciplinary order, or null if still in
  * service.
  */
 export const findAccusedLeavingDate = (whose: ProceedingsView): Day | null =>
-  listStepsAcrossRestarts(whose, 'accused-left').at(-1)?.onDay ?? null
+  listStepsIncludingEarlierProceedings(whose, 'accused-left').at(-1)?.onDay ?? null
 
 /**
  * Whether the order requires a resolution of the civil service sub-commission (อ.ก.พ.). Once the case has been referred

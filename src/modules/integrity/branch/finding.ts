@@ -16,7 +16,7 @@ import {validateGovernorAuthority} from '../power/post.ts'
 import {findDisciplinaryAuthority, isOutsideGovernorAuthority} from '../power/power.ts'
 import * as ask from '../step/ask.ts'
 import {buildStepLabelledValuesBlock, formatDocketDocumentDate, formatNameWithPost, thai} from '../step/paper.ts'
-import {type DocketSnapshot, defineStepKind, markStepAsNextIf, markStepAsOptionalIf} from '../step/step.ts'
+import {type DocketSnapshot, defineStepKind, markStepAsOptionalIf, markStepAsRequiredIf} from '../step/step.ts'
 import {buildStepDocumentBody} from '../step/step-wording.ts'
 import {awaitsFindingReview, findAccusedLeavingDate, findAntiCorruptionFinding, isSeriousOffence} from './basis.ts'
 
@@ -49,7 +49,7 @@ export const findingReceivedStep = defineStepKind({
     const cameWith = isFromAntiCorruptionBody(at) && isAwaitingScreening(deriveProceedingsState(at))
     const {channel, receivedOn, letter} = at.docket
     return {
-      onDay: ask.day({first: formatDay(cameWith ? receivedOn : at.today, 'th', 'numeric')}),
+      onDay: ask.dateQuestion({first: formatDay(cameWith ? receivedOn : at.today, 'th', 'numeric')}),
       letter: ask.text(120, {width: 'medium', first: (cameWith && letter) || ''}),
       finder: ask.singleChoice(ask.translatedChoices('branch.finder', ['nacc', 'nacc-unusual-wealth', 'pacc']), {
         first: isFromAntiCorruptionBody(at) ? channel : '',
@@ -128,7 +128,7 @@ export const findingReviewAnsweredStep = defineStepKind({
   area: 'branch',
   about: 'accused',
   by: 'edit',
-  when: (now) => markStepAsNextIf(awaitsFindingReview(now) && !isFinalDocketState(deriveProceedingsState(now))),
+  when: (now) => markStepAsRequiredIf(awaitsFindingReview(now) && !isFinalDocketState(deriveProceedingsState(now))),
   letter: 'required',
   words: 'optional',
   files: 'optional',
@@ -171,8 +171,8 @@ export const manifestOffenceStep = defineStepKind({
         ),
       ),
       ...(isSeriousOffence(at) && {
-        absentFrom: ask.optionalDay({help: 'branch.manifest.absentFromHelp'}),
-        neverBack: ask.flag(),
+        absentFrom: ask.optionalDateQuestion({help: 'branch.manifest.absentFromHelp'}),
+        neverBack: ask.checkboxQuestion(),
       }),
       proof: ask.text(240, {help: 'branch.manifest.proofHelp'}),
       matter: ask.optionalText(2000, {label: 'docket.field.matter', help: 'docket.help.manifestMatter'}),

@@ -4,7 +4,7 @@ import type {Reader} from '#core'
  * Lists the steps that the Damrongtham centre may learn about: notifications to the complainant and referrals,
  * including withdrawn steps.
  */
-export const listStepsForCentre = (db: Reader, docketIds: string[]) =>
+export const listStepsVisibleToDamrongtham = (db: Reader, docketIds: string[]) =>
   db
     .selectFrom('docketStep')
     .select(['docketId', 'kind', 'state', 'onDay', 'details'])

@@ -19,7 +19,7 @@ import type {PersonReference} from '../docket/tables.ts'
 import {buildComplaintFacts} from '../rule-subject/facts.ts'
 import {thai} from '../step/paper.ts'
 import {buildStepContext, type NewStep, writeStep} from '../step/step-write.ts'
-import {listStepsForCentre} from './centre.store.ts'
+import {listStepsVisibleToDamrongtham} from './centre.store.ts'
 
 /**
  * The content of one matter that the centre hands over. `added` holds the petitioner's later messages, and `noted` the
@@ -135,7 +135,7 @@ async function importHandoverFiles(
  * referred to the centre.
  */
 export async function listDocketUpdatesForCentre({db}: {db: Reader}, docketIds: string[]) {
-  const byDocket = Map.groupBy(await listStepsForCentre(db, docketIds), ({docketId}) => docketId)
+  const byDocket = Map.groupBy(await listStepsVisibleToDamrongtham(db, docketIds), ({docketId}) => docketId)
   return [...byDocket].map(([docketId, all]) => {
     const done = all.filter(({state}) => state === 'done')
     const sent = done.find(

@@ -1,7 +1,7 @@
 // Formats deadlines (clocks) for a docket's page and for the list of all dockets' deadlines by date.
 
 import type {Deps, Translate} from '#core'
-import {isUnconfirmedCertainty} from '#core/rules'
+import {isLegalBasisUnconfirmed} from '#core/rules'
 import {createParameterSourceLookup} from '#modules/compliance'
 import {holidayCalendar} from '#services/settings'
 import {addDays, type Day, daysBetween, formatDay, type Lang, weekdayOf} from '#thai'
@@ -62,7 +62,7 @@ function holidayText(
 
 function describeSource(number: DisciplineParameterName, count: number, {sourceOf, t}: DisplayContext) {
   const {certainty, isSetting, isOfRule, href} = sourceOf(disciplineParameters[number])
-  const isOwn = !isOfRule(count) || (isSetting && (certainty === 'practice' || !isUnconfirmedCertainty(certainty)))
+  const isOwn = !isOfRule(count) || (isSetting && (certainty === 'practice' || !isLegalBasisUnconfirmed(certainty)))
   return {href, words: t(isOwn ? 'deadline.ownNumber' : `rules.certainty.${certainty}`)}
 }
 

@@ -106,7 +106,7 @@ type DeadlineOverrides = Partial<Pick<DocketDeadline, 'whose' | 'number' | 'coun
 }
 
 /** Starts a deadline, or returns an empty list if there is no start date yet. */
-export type StartDeadline = (
+export type DocketDeadlineFactory = (
   name: DocketDeadlineName,
   from: Day | null | undefined,
   metOn: Day | null,
@@ -117,8 +117,8 @@ export type StartDeadline = (
  * Creates the function that starts deadlines for a docket or one accused. The first day is not counted (s.64 of the
  * Administrative Procedure Act).
  */
-export const createDeadlineStarter =
-  (law: DisciplineLaw, today: Day, accusedId: string | null, facts: Facts): StartDeadline =>
+export const createDocketDeadlineBuilder =
+  (law: DisciplineLaw, today: Day, accusedId: string | null, facts: Facts): DocketDeadlineFactory =>
   (name, from, metOn, other = {}) => {
     if (!from) return []
     const kind = getDeadlineKind(name)

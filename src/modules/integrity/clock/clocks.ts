@@ -1,7 +1,12 @@
 // Derives a docket's deadlines from the same facts and rules that the compliance checks use.
 import type {Day} from '#thai'
 import type {Dossier} from '../docket/dossier.ts'
-import {findLastStep, listCurrentSteps, listStepsAcrossRestarts, type ProceedingsView} from '../docket/state.ts'
+import {
+  findLastStep,
+  listCurrentSteps,
+  listStepsIncludingEarlierProceedings,
+  type ProceedingsView,
+} from '../docket/state.ts'
 import {filterStepsByKind, findCurrentInquiry, listMemberObjections} from '../inquiry/members.ts'
 import type {DisciplineLaw} from '../law.ts'
 import {findPenaltyInForce} from '../penalty/case-status.ts'
@@ -16,7 +21,7 @@ import {
   getStepDate,
   listStepsAfter,
 } from '../rule-subject/facts.ts'
-import {createDeadlineStarter, type DocketDeadline, type StartDeadline} from './clock.ts'
+import {createDocketDeadlineBuilder, type DocketDeadline, type DocketDeadlineFactory} from './clock.ts'
 
 /** Lists all deadlines started in a docket's current proceedings, including those already met, by due date. */
 export function listDocketDeadlines(dossier: Dossier, law: DisciplineLaw, today: Day): DocketDeadline[] {
@@ -24,12 +29,12 @@ export function listDocketDeadlines(dossier: Dossier, law: DisciplineLaw, today:
   if (docket.state === 'withdrawn') return []
   if (docket.kind === 'grievance') {
     const facts = buildGrievanceRuleFacts(dossier)
-    return createDeadlineStarter(law, today, null, facts)('fileGrievance', facts.causeKnownOn, facts.filedOn)
+    return createDocketDeadlineBuilder(law, today, null, facts)('fileGrievance', facts.causeKnownOn, facts.filedOn)
   }
   const ofAccused = (docket.caseOn === null ? [] : accused).flatMap((who) => {
     const whose = getActiveProceedings(dossier, who)
     const facts = buildDisciplinaryCaseFacts(dossier, whose, today)
-    const on = {dossier, whose, law, today, facts, start: createDeadlineStarter(law, today, who.id, facts)}
+    const on = {dossier, whose, law, today, facts, start: createDocketDeadlineBuilder(law, today, who.id, facts)}
     return [
       minorCaseDeadlines,
       inquiryDeadlines,
@@ -49,7 +54,7 @@ export function listDocketDeadlines(dossier: Dossier, law: DisciplineLaw, today:
 
 function complaintDeadlines(dossier: Dossier, law: DisciplineLaw, today: Day): DocketDeadline[] {
   const facts = buildComplaintFacts(dossier)
-  const start = createDeadlineStarter(law, today, null, facts)
+  const start = createDocketDeadlineBuilder(law, today, null, facts)
   const {receivedOn, reachable, acknowledgedOn, progressToldOn, reachedCommanderOn, investigatedOn} = facts
   const [toldOn = null] = [acknowledgedOn, progressToldOn].filter((day) => day !== null).sort()
   const [screened] = filterStepsByKind(dossier, 'screened', 'joined', 'finding-received')
@@ -65,7 +70,7 @@ type DeadlineContext = {
   dossier: Dossier
   whose: ProceedingsView
   facts: CaseFacts
-  start: StartDeadline
+  start: DocketDeadlineFactory
   law: DisciplineLaw
   today: Day
 }
@@ -194,7 +199,11 @@ function appealDeadlines({whose, facts, start, law}: DeadlineContext): DocketDea
   const appeal = buildAppealFacts(whose)
   const {orderKnownOn: knownThen, appealedOn: lawOn, decidedOn, carriedOutOn} = appeal
   const knownOn = findPenaltyServiceDate(whose, findPenaltyInForce(whose))
-  const rulings = listStepsAfter(whose, listStepsAcrossRestarts(whose, 'appealed').at(-1), 'appeal-decided')
+  const rulings = listStepsAfter(
+    whose,
+    listStepsIncludingEarlierProceedings(whose, 'appealed').at(-1),
+    'appeal-decided',
+  )
   const outcome = rulings[0]?.details.outcome
   const maySue =
     !outcome?.startsWith('quashed') && !rulings.some(({details}) => 'by' in details && details.by === 'court')

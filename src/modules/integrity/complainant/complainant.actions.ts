@@ -74,7 +74,7 @@ export async function quarantineComplainantUploads(
  * Lists the people who can be appointed custodian, the person allowed to view the complainant's encrypted identity.
  * Anyone assigned to the docket qualifies except `namedBy`, the appointing case manager, who oversees each viewing.
  */
-export const listCustodianCandidates = ({duties}: Dossier, namedBy: string | null) => [
+export const listIdentityCustodianCandidates = ({duties}: Dossier, namedBy: string | null) => [
   ...new Map(
     duties.flatMap(({accountId, name}) => (accountId && accountId !== namedBy ? [[accountId, name] as const] : [])),
   ),
@@ -86,7 +86,7 @@ export const listCustodianCandidates = ({duties}: Dossier, namedBy: string | nul
  */
 export async function appointIdentityCustodian(tx: Tx, docketId: string, accountId: string): Promise<void> {
   const dossier = await lockDocketForAction(tx, docketId, 'assign')
-  const [, name] = listCustodianCandidates(dossier, tx.actor.accountId).find(([id]) => id === accountId) ?? []
+  const [, name] = listIdentityCustodianCandidates(dossier, tx.actor.accountId).find(([id]) => id === accountId) ?? []
   if (name === undefined) throw invalidField('accountId', 'form.choiceRequired')
   const existing = await findCustodian(tx.db, docketId)
   await custodians.put(tx, existing, {docketId, accountId, name}, 'custodian-named', {unitId: dossier.docket.unitId})

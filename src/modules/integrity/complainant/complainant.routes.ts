@@ -20,7 +20,7 @@ const complainantRoute = (below: string) => complainantPath(':id', below)
 export function complainantRoutes(router: Routes, deps: Deps): void {
   const form = docketForms(router, deps, 'complainant')
   const guardians = (opened: AuthorisedDossier, {state}: Ctx) =>
-    act.listCustodianCandidates(opened, state.caller.actor.accountId).map(([value, label]) => ({value, label}))
+    act.listIdentityCustodianCandidates(opened, state.caller.actor.accountId).map(([value, label]) => ({value, label}))
   const asSent = z.unknown().transform((sent) => String(sent ?? ''))
   form('custodian', {
     path: complainantRoute('custodian'),

@@ -1,5 +1,5 @@
 // A complainant's identity is stored separately from the docket, encrypted with a key that is used for nothing else.
-import {derivePurposeKey, type Keys, readJson, seal, unseal} from '#lib'
+import {decryptFieldText, derivePurposeKey, encryptFieldText, type Keys, readJson} from '#lib'
 import {findCertainMentions, redactMentions} from '#thai'
 import {docketPath} from '../docket/docket.ts'
 
@@ -54,7 +54,7 @@ export function deriveComplainantEncryptionKeys(keys: Keys): Keys {
 }
 
 export const encryptComplainantIdentity = (keys: Keys, id: string, identity: ComplainantIdentity): string =>
-  seal(deriveComplainantEncryptionKeys(keys), `complainant ${id}`, JSON.stringify(identity))
+  encryptFieldText(deriveComplainantEncryptionKeys(keys), `complainant ${id}`, JSON.stringify(identity))
 
 /**
  * Decrypts a complainant's identity. Returns null if none was given, or if it was encrypted with a different key file.
@@ -67,7 +67,7 @@ export function decryptComplainantIdentity(
     return identitySealed === null
       ? null
       : readJson<ComplainantIdentity>(
-          unseal(deriveComplainantEncryptionKeys(keys), `complainant ${id}`, identitySealed),
+          decryptFieldText(deriveComplainantEncryptionKeys(keys), `complainant ${id}`, identitySealed),
         )
   } catch {
     return null

@@ -6,7 +6,7 @@ import {type DocketState, docketStates, isFinalDocketState} from '../docket/dock
 import type {Dossier} from '../docket/dossier.ts'
 import {refreshDocketAccess} from '../docket/guard.ts'
 import {raiseAlertsForNewAccessBars, raiseDocketAlert} from '../docket/oversight.ts'
-import {listStepsAcrossRestarts} from '../docket/state.ts'
+import {listStepsIncludingEarlierProceedings} from '../docket/state.ts'
 import * as ask from '../step/ask.ts'
 import {loadLetterSignatureBlock} from '../step/letter-signers.ts'
 import {formatDocketDocumentDate, thai} from '../step/paper.ts'
@@ -14,7 +14,7 @@ import {defineStepKind, markStepAsOptionalIf} from '../step/step.ts'
 import {buildStepDocumentBody} from '../step/step-wording.ts'
 
 const listNotifiedTopics = (dossier: Dossier) =>
-  listStepsAcrossRestarts({...dossier, who: null}, 'told').map(({details}) => details.what)
+  listStepsIncludingEarlierProceedings({...dossier, who: null}, 'told').map(({details}) => details.what)
 
 /** Returns the notification that the complainant is still owed, if any. A joined docket has no result of its own. */
 export function findOwedComplainantNotice(dossier: Dossier): 'receipt' | 'result' | null {
@@ -87,7 +87,7 @@ export const complainantNotifiedStep = defineStepKind({
  * The step for information that the complainant adds by letter or telephone. Additions through the public page are
  * recorded automatically.
  */
-export const complainantAdditionStep = defineStepKind({
+export const complainantAddedInformationStep = defineStepKind({
   kind: 'added',
   area: 'complainant',
   about: 'docket',

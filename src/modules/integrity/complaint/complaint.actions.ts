@@ -1,17 +1,17 @@
 import type {Deps, Tx} from '#core'
 import {attachUploads, type CleanedUpload} from '#services/files'
-import {noteLateEntry} from '#services/from-paper'
+import {logBackdatedActionForAuditors} from '#services/from-paper'
 import {addComplainant, quarantineComplainantUploads} from '../complainant/complainant.actions.ts'
 import {findDocketIdByLetterHash} from '../complainant/complainant.store.ts'
 import {createDocket, type NewAccused} from '../docket/docket.actions.ts'
 import {docketSubject} from '../docket/docket.ts'
 import type {Dossier} from '../docket/dossier.ts'
-import {addDocketBar, assignPersonToDocket, isBarredFromDocket, loadBarReasons} from '../docket/guard.ts'
+import {addDocketBar, assignPersonToDocket, isBarredFromDocket, loadDocketExclusionReasons} from '../docket/guard.ts'
 import {lockDocket} from '../docket/lock.ts'
 import {thai} from '../step/paper.ts'
 import {buildStepContext, writeStep} from '../step/step-write.ts'
-import {type ComplaintEntryInput, officialBodyChannels} from './complaint.ts'
-import {buildDocketTexts, hashComplaint, readComplainantIdentity} from './letter.ts'
+import {type ComplaintEntryInput, complaintChannelsFromAuthorities} from './complaint.ts'
+import {buildRedactedDocketTextColumns, hashComplaint, readComplainantIdentity} from './letter.ts'
 import {buildHandoverStep} from './taken-over.ts'
 
 type NewComplaint = {
@@ -53,12 +53,12 @@ export async function enterComplaint(tx: Tx, deps: Deps, entered: NewComplaint) 
 
 async function createComplaintDocket(tx: Tx, deps: Deps, {unitId, input, accused}: NewComplaint): Promise<Dossier> {
   const {channel, receivedOn, letter, centreOn, handedBy, related, named} = input
-  const isNamedBody = channel === 'damrongtham' || officialBodyChannels.includes(channel)
+  const isNamedBody = channel === 'damrongtham' || complaintChannelsFromAuthorities.includes(channel)
   const sender = input.sender ?? (isNamedBody ? thai(`docket.channel.${channel}`) : null)
-  const anonymous = Number(input.signed === 'no' && !officialBodyChannels.includes(channel))
-  const entry = {...buildDocketTexts(input), unitId, channel, sender, letter, receivedOn, anonymous}
+  const anonymous = Number(input.signed === 'no' && !complaintChannelsFromAuthorities.includes(channel))
+  const entry = {...buildRedactedDocketTextColumns(input), unitId, channel, sender, letter, receivedOn, anonymous}
   let dossier = await createDocket(tx, entry, {accused, named})
-  await noteLateEntry(tx, deps, 'docket-received', {subjectId: dossier.docket.id, unitId}, receivedOn)
+  await logBackdatedActionForAuditors(tx, deps, 'docket-received', {subjectId: dossier.docket.id, unitId}, receivedOn)
   if (centreOn && handedBy) {
     const record = buildHandoverStep(dossier.docket, {centreOn, handedBy, takenBy: tx.actor.name})
     dossier = (await writeStep(tx, buildStepContext(tx, deps, dossier), record)).dossier
@@ -75,7 +75,7 @@ async function createComplaintDocket(tx: Tx, deps: Deps, {unitId, input, accused
 async function assignEnteringUser(tx: Tx, dossier: Dossier): Promise<boolean> {
   const {accountId, officialId, name} = tx.actor
   const self = {accountId, officialId, name}
-  const [why] = await loadBarReasons(tx, dossier, [self])
+  const [why] = await loadDocketExclusionReasons(tx, dossier, [self])
   if (!why) await assignPersonToDocket(tx, dossier, self, 'officer')
   else if (!isBarredFromDocket(dossier, self)) await addDocketBar(tx, dossier.docket, self, why)
   return !why

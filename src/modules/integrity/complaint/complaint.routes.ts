@@ -5,16 +5,16 @@ import type {OfficialPositionSummary} from '#modules/personnel'
 import {cleanUploads, validateUploads} from '#services/files'
 import {readSetting} from '#services/settings'
 import {cleanText} from '#thai'
-import {type Ctx, callerWithSubmission, formGroup, type Routes, translatorFor} from '#web'
+import {type Ctx, formGroup, getCallerWithSubmissionId, type Routes, translatorFor} from '#web'
 import {complaintsPath, docketPath, docketSubject} from '../docket/docket.ts'
 import {resolveOfficialByName} from '../step/ask.ts'
 import {enterComplaint} from './complaint.actions.ts'
 import {
   type ComplaintEntryInput,
+  complaintChannelsFromAuthorities,
   complaintEntryFields,
   complaintFieldGroups,
   newComplaintPath,
-  officialBodyChannels,
   validateComplaintEntry,
 } from './complaint.ts'
 
@@ -55,13 +55,13 @@ export function complaintRoutes(router: Routes, deps: Deps): void {
       const {accused, problems} = await examine(input, unitId, ctx)
       if (problems.length > 0) throw invalid(problems)
       const files = [
-        ...(officialBodyChannels.includes(input.channel)
+        ...(complaintChannelsFromAuthorities.includes(input.channel)
           ? input.files.map((file) => ({...file, isClean: true}))
           : await cleanUploads(input.files)),
         ...input.sealedFiles.map((file) => ({...file, isClean: false})),
       ]
       let flash = 'intake.said.entered'
-      const location = await transact(deps, callerWithSubmission(ctx), async (tx) => {
+      const location = await transact(deps, getCallerWithSubmissionId(ctx), async (tx) => {
         const {id, isRepeated} = await enterComplaint(tx, deps, {unitId, input, accused, files})
         if (isRepeated) flash = 'intake.said.repeated'
         return id === null ? complaintsPath : docketPath(id)

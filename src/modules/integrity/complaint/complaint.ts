@@ -18,7 +18,7 @@ const staffChannels = complaintChannels.filter((channel) => channel !== 'web')
  * The channels through which official bodies send complaints. Such a complaint is never anonymous, and its files are
  * stored unchanged.
  */
-export const officialBodyChannels: readonly string[] = ['nacc', 'pacc', 'commander']
+export const complaintChannelsFromAuthorities: readonly string[] = ['nacc', 'pacc', 'commander']
 
 const optionalWithHelp = {help: true, optional: true} as const
 const files = field.files({help: true, accept: buildAcceptAttribute()})

@@ -74,7 +74,7 @@ export const readComplainantIdentity = ({
 }: ComplaintInput): ComplainantIdentity | null => (signed === 'yes' ? {name, address, phone, email, nationalId} : null)
 
 /** Builds a docket's text columns from a complaint, with mentions of the complainant redacted. */
-export function buildDocketTexts(letter: ComplaintInput) {
+export function buildRedactedDocketTextColumns(letter: ComplaintInput) {
   const without = (text: string) => redactComplainant(text, readComplainantIdentity(letter))
   const {against, whenWhere, evidence, witnesses} = letter
   return {

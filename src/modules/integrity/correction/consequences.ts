@@ -2,7 +2,7 @@
 import type {Deps, Reader, Translate} from '#core'
 import {loadOfficialPositionsOnDate} from '#modules/personnel'
 import {holidayCalendar} from '#services/settings'
-import type {Consequence} from '#web'
+import type {LabelledDerivedValue} from '#web'
 import {calculateDeadlineTiming} from '../clock/clock.ts'
 import {listDocketDeadlines} from '../clock/clocks.ts'
 import {collectOfficialIds} from '../docket/concern.ts'
@@ -17,7 +17,7 @@ import {loadDisciplineLaw} from '../law.ts'
  */
 export const createDocketCorrectionPreview =
   (deps: Deps) =>
-  async (db: Reader, {docket, accused}: Dossier, t: Translate): Promise<Consequence[]> => {
+  async (db: Reader, {docket, accused}: Dossier, t: Translate): Promise<LabelledDerivedValue[]> => {
     const today = deps.clock.today()
     const dossier = await loadDossier(db, await docketById(db, docket.id))
     const calendar = await holidayCalendar(db)

@@ -7,11 +7,11 @@ import {attachUploads, filesOfRecord, filterUploadsByField, readFilesAsUploads, 
 import {
   buildRecordingContext,
   listPaperEntries,
+  logBackdatedActionForAuditors,
   markFromPaper,
-  noteLateEntry,
+  mistakenlyAttachedScansField,
   removeScans,
   withdrawPaperEntries,
-  wrongScansField,
 } from '#services/from-paper'
 import {releaseExternalDocumentNumber} from '#services/registers'
 import {correctionReason, type RequestState, type Upload} from '#web'
@@ -36,16 +36,16 @@ import {
   canCorrectDocketStep,
   canDeleteStepFiles,
   canWithdrawDocketStep,
-  docketBeforeStep,
   listInvalidatedSteps,
   listStepsWithDependents,
-  wasStepPossible,
+  reconstructDocketBeforeStep,
+  wereStepPreconditionsMet,
 } from './correction.ts'
 
-export const stepCorrectionFields = {wrongScans: wrongScansField, reason: correctionReason}
+export const stepCorrectionFields = {wrongScans: mistakenlyAttachedScansField, reason: correctionReason}
 
 export const buildStepCorrectionContext = <A extends DocketStepContext>(now: A, row: DocketStepTable): A => ({
-  ...docketBeforeStep(now, row),
+  ...reconstructDocketBeforeStep(now, row),
   fromPaper: Boolean(findDocketStepKind(row.kind)?.signed),
   isCorrection: true,
 })
@@ -120,7 +120,7 @@ export async function correctStep(
     for (const scanId of scanIds) await removeFile(tx, scanId)
     await withdrawPaperEntries(tx, {subject: docketStepSubject, id}, reason)
     await markFromPaper(tx, deps, 'docket-step', record, mark, {power, fileIds: scanIds})
-  } else if (step.onDay !== row.onDay) await noteLateEntry(tx, deps, 'docket-step', record, step.onDay)
+  } else if (step.onDay !== row.onDay) await logBackdatedActionForAuditors(tx, deps, 'docket-step', record, step.onDay)
 
   await applyStepEffects(tx, {...at, ...(await refreshDocketState(tx, docketId))}, id)
   await recalculateDocket(tx, deps, before, old)
@@ -156,15 +156,15 @@ function isTooEarly(dossier: Dossier, step: DocketStep): boolean {
   const kind = findDocketStepKind(step.kind)
   return Boolean(
     kind &&
-      wasStepPossible(dossier, step) &&
-      step.onDay < (getEarliestStepDate(kind, docketBeforeStep(dossier, step)) ?? ''),
+      wereStepPreconditionsMet(dossier, step) &&
+      step.onDay < (getEarliestStepDate(kind, reconstructDocketBeforeStep(dossier, step)) ?? ''),
   )
 }
 
 function assertConsistentCorrection(before: Dossier, old: DocketStep, corrected: DocketStep): void {
   const place = before.steps.indexOf(old)
   const after = {...before, steps: before.steps.with(place, corrected)}
-  if (wasStepPossible(before, old) && !wasStepPossible(after, corrected))
+  if (wereStepPreconditionsMet(before, old) && !wereStepPreconditionsMet(after, corrected))
     throw invalidField('onDay', 'docket.problem.notThen')
   const [groundless] = listInvalidatedSteps(before, after.steps)
   if (groundless) throw dependentStepConflict(groundless)
@@ -258,15 +258,15 @@ async function recalculateDocket(tx: Tx, deps: Deps, before: Dossier, changed: D
  */
 async function failsValidation(at: DocketStepContext, step: DocketStep): Promise<boolean> {
   const kind = findDocketStepKind(step.kind)
-  if (!kind?.problems || kind.signed || !wasStepPossible(at, step)) return false
-  return (await kind.problems(docketBeforeStep(at, step), step)).length > 0
+  if (!kind?.problems || kind.signed || !wereStepPreconditionsMet(at, step)) return false
+  return (await kind.problems(reconstructDocketBeforeStep(at, step), step)).length > 0
 }
 
 async function recalculateStep(tx: Tx, deps: Deps, dossier: Dossier, step: DocketStep): Promise<void> {
   const kind = findDocketStepKind(step.kind)
   if (!kind?.recounted) return
   const row = await docketSteps.locked(tx, step.id, null)
-  const at = docketBeforeStep(buildStepContext(tx, deps, dossier), step)
+  const at = reconstructDocketBeforeStep(buildStepContext(tx, deps, dossier), step)
   const read = await parseStepForm(kind, at, await restoreStepAnswers(kind, at, row), []).catch((error) => {
     if (!(error instanceof Refusal)) throw error
     throw dependentStepConflict(step)

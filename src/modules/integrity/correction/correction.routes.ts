@@ -11,12 +11,12 @@ import {buildScanOptions} from '#services/from-paper'
 import {buildFormWidgets, type Ctx, correctionReason, field, formModel, type Routes, translatorFor} from '#web'
 import {docketStepById} from '../docket/docket.store.ts'
 import {buildDocketRecordReference, docketStepPath, docketStepSubject} from '../docket/docket.ts'
-import {canStillReadDocket, docketForms, redirectByDocketAccess} from '../docket/docket-form.ts'
+import {buildDocketRedirectOptions, canStillReadDocket, docketForms} from '../docket/docket-form.ts'
 import {lockDocket, requireDocket} from '../docket/lock.ts'
 import {findDocketStepKind} from '../kinds.ts'
 import {listOrderNumberConfirmations} from '../step/order-number.ts'
 import {stepTemplate} from '../step/paper.ts'
-import {canEnterStepNumber} from '../step/step.actions.ts'
+import {canEditStepDocumentNumber} from '../step/step.actions.ts'
 import {formatStepName} from '../step/step.page.ts'
 import {buildStepForm, restoreStepAnswers, stepDateFields} from '../step/step-form.ts'
 import {createDocketCorrectionPreview} from './consequences.ts'
@@ -49,7 +49,7 @@ export function stepCorrectionRoutes(router: Routes, deps: Deps): void {
       lead: t(`docket.${name}.lead`, {step: formatStepName(opened, row.kind, row.accusedId, t), day: row.onDay}),
       verb: t(`docket.${name}.title`),
     }),
-    ...redirectByDocketAccess(() => `docket.said.${name}`),
+    ...buildDocketRedirectOptions(() => `docket.said.${name}`),
   })
   form('correction', {
     ...common('correction'),
@@ -100,7 +100,7 @@ export function stepCorrectionRoutes(router: Routes, deps: Deps): void {
       ...originalFields,
       reason: field.asRemovableField(correctionReason),
     },
-    adapt: ({row}) => (row.letter !== null && canEnterStepNumber(row) ? {} : {reason: null}),
+    adapt: ({row}) => (row.letter !== null && canEditStepDocumentNumber(row) ? {} : {reason: null}),
     values: async ({row}) => ({
       letter: row.letter,
       signedOn: row.onDay,

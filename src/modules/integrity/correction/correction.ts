@@ -1,7 +1,7 @@
 // Determines whether a docket step can be corrected or withdrawn, and which later steps depend on it.
 
 import type {DocketStep, Dossier} from '../docket/dossier.ts'
-import {listStepsAcrossRestarts} from '../docket/state.ts'
+import {listStepsIncludingEarlierProceedings} from '../docket/state.ts'
 import type {DocketStepTable} from '../docket/tables.ts'
 import {listAllAppointedMembers} from '../inquiry/member-sync.ts'
 import {findDocketStepKind} from '../kinds.ts'
@@ -35,13 +35,16 @@ export const canCorrectDocketStep = (row: DocketStepTable): boolean =>
 export const canDeleteStepFiles = ({by, aside}: StepKind): boolean => by === 'edit' && !aside
 
 /** Reconstructs the docket as it was just before this step. */
-export function docketBeforeStep<D extends Dossier>(dossier: D, step: Omit<DocketStep, 'details'>): D & DocketSnapshot {
+export function reconstructDocketBeforeStep<D extends Dossier>(
+  dossier: D,
+  step: Omit<DocketStep, 'details'>,
+): D & DocketSnapshot {
   const earlier = dossier.steps.filter(({place}) => (place ?? 0) < (step.place ?? 0))
   const isAboutAccused = findDocketStepKind(step.kind)?.about === 'accused'
   const since = {steps: dossier.steps.slice(earlier.length), proposed: []}
   const accused = dossier.accused.map((who) => ({
     ...who,
-    ...listStepsAcrossRestarts({...since, who}, 'post-stated', 'accused-moved')[0]?.details.before,
+    ...listStepsIncludingEarlierProceedings({...since, who}, 'post-stated', 'accused-moved')[0]?.details.before,
   }))
   return {
     ...rebuildDossierWithSteps(dossier, earlier),
@@ -52,8 +55,8 @@ export function docketBeforeStep<D extends Dossier>(dossier: D, step: Omit<Docke
   }
 }
 
-export const wasStepPossible = (dossier: Dossier, step: DocketStep): boolean =>
-  Boolean(findDocketStepKind(step.kind)?.when(docketBeforeStep(dossier, step)))
+export const wereStepPreconditionsMet = (dossier: Dossier, step: DocketStep): boolean =>
+  Boolean(findDocketStepKind(step.kind)?.when(reconstructDocketBeforeStep(dossier, step)))
 
 /** Whether all steps and committee members that this step refers to exist in the docket. */
 function hasValidReferences({steps}: Dossier, {details}: DocketStep): boolean {
@@ -69,9 +72,9 @@ function hasValidReferences({steps}: Dossier, {details}: DocketStep): boolean {
  * it.
  */
 const becomesInvalid = (before: Dossier, after: Dossier, step: DocketStep): boolean =>
-  [wasStepPossible, hasValidReferences].some((holds) => holds(before, step) && !holds(after, step)) ||
-  findServedDocumentStep(docketBeforeStep(before, step), step)?.id !==
-    findServedDocumentStep(docketBeforeStep(after, step), step)?.id
+  [wereStepPreconditionsMet, hasValidReferences].some((holds) => holds(before, step) && !holds(after, step)) ||
+  findServedDocumentStep(reconstructDocketBeforeStep(before, step), step)?.id !==
+    findServedDocumentStep(reconstructDocketBeforeStep(after, step), step)?.id
 
 /** Lists the steps that would become invalid if the docket's steps were replaced by `steps`. */
 export function listInvalidatedSteps(dossier: Dossier, steps: readonly DocketStep[]): DocketStep[] {

@@ -10,11 +10,11 @@ import {docketCrumbs} from '../docket/docket.page.ts'
 import {dockets} from '../docket/docket.store.ts'
 import {docketStepPath} from '../docket/docket.ts'
 import {stepTemplate} from '../step/paper.ts'
-import {findDestroyedDocket, listRetainedOrders} from './disposable.store.ts'
+import {findDestroyedDocket, listDestroyedDocketOrders} from './disposable.store.ts'
 
 async function loadDestroyedDocket({state: {caller}, params}: Ctx, {db}: Deps) {
   const docket = await findDestroyedDocket(db, caller.ability, String(params.id))
-  return docket && {docket, orders: await listRetainedOrders(db, caller.ability, docket.id)}
+  return docket && {docket, orders: await listDestroyedDocketOrders(db, caller.ability, docket.id)}
 }
 
 /**

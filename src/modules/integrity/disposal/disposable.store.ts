@@ -3,7 +3,12 @@
 import {type Ability, inBatches, type Reader, type Tx, visible} from '#core'
 import {pluckIds, readJson} from '#lib'
 import {deleteResultsOfRecords} from '#modules/compliance'
-import {type DisposableRecordType, type EndedRecord, extractRowTexts, wipeServiceData} from '#services/disposal'
+import {
+  type DisposableRecordType,
+  type EndedRecord,
+  extractRowTexts,
+  wipeDataAttachedToRecords,
+} from '#services/disposal'
 import type {Day} from '#thai'
 import {complainantSubject, decryptComplainantIdentity} from '../complainant/complainant.ts'
 import {selectAccessibleDockets, selectDocketsIncludingDestroyed} from '../docket/access.store.ts'
@@ -120,7 +125,7 @@ export async function destroyDockets(tx: Tx, ids: string[]): Promise<void> {
     [docketStepSubject]: pluckIds(steps),
     [complainantSubject]: pluckIds(rows.complainants),
   }
-  await wipeServiceData(tx, records, pluckIds(steps.filter(isRetainedOrder)))
+  await wipeDataAttachedToRecords(tx, records, pluckIds(steps.filter(isRetainedOrder)))
   for (const {name} of Object.values(docketSubjectDefinitions))
     await deleteResultsOfRecords(tx, name, [...ids, ...pluckIds(rows.accused)])
   for (const table of ['unsealing', 'custodian', 'complainant', 'docketDuty'] as const)
@@ -254,7 +259,7 @@ export const findDestroyedDocket = (db: Reader, ability: Ability, id: string) =>
     .executeTakeFirst()
 
 /** Lists the retained orders of a destroyed docket, unless the user is barred from it. */
-export const listRetainedOrders = (db: Reader, ability: Ability, id: string) =>
+export const listDestroyedDocketOrders = (db: Reader, ability: Ability, id: string) =>
   db
     .selectFrom('docketStep')
     .select(['id', 'docketId', 'kind', 'letter', 'onDay'])

@@ -38,7 +38,10 @@ function hasMatchingRow({table, few}: Scope, rows: 'docket_bar' | 'docket_duty',
 }
 
 /** An SQL condition for the dockets from which the user is not barred. */
-export const notBarredCondition = (ability: Ability, scope: Scope = {table: 'docket', few: false}): SqlCondition =>
+export const notBarredFromDocketCondition = (
+  ability: Ability,
+  scope: Scope = {table: 'docket', few: false},
+): SqlCondition =>
   ability.can('manage', 'all')
     ? sqlTrue
     : condition`not (${hasMatchingRow(scope, 'docket_bar', visible(ability, 'heed', 'DocketBar', 'docketBar'))})`
@@ -56,10 +59,11 @@ function roleCondition(ability: Ability, action: DocketAction, {table}: Scope): 
 
 function directAccessCondition(ability: Ability, action: DocketAction, scope: Scope): SqlCondition {
   const byRole = roleCondition(ability, action, scope)
-  if (!canSome(ability, action, 'DocketDuty')) return condition`(${byRole} and ${notBarredCondition(ability, scope)})`
+  if (!canSome(ability, action, 'DocketDuty'))
+    return condition`(${byRole} and ${notBarredFromDocketCondition(ability, scope)})`
   const duties = visible(ability, action, 'DocketDuty', 'docketDuty')
   const byDuty = hasMatchingRow(scope, 'docket_duty', duties)
-  return condition`(${canSome(ability, action, docketSubject) ? condition`(${byRole} or ${byDuty})` : byDuty} and ${notBarredCondition(ability, scope)})`
+  return condition`(${canSome(ability, action, docketSubject) ? condition`(${byRole} or ${byDuty})` : byDuty} and ${notBarredFromDocketCondition(ability, scope)})`
 }
 
 /**

@@ -101,7 +101,7 @@ export const collectOfficialIds = (people: readonly {officialId: string | null}[
  * of these people and of the accused. If a person's bar was deliberately lifted, the same reason is not returned for
  * that person again.
  */
-export function determineBarReasons(
+export function determineDocketExclusionReasons(
   dossier: Dossier,
   people: readonly PersonReference[],
   relatives: readonly Relative[],
@@ -122,12 +122,12 @@ export function determineBarReasons(
 }
 
 /** Loads the relatives, and returns for each person the reason for barring them from the docket, or null. */
-export const loadBarReasons = async (
+export const loadDocketExclusionReasons = async (
   {db, today}: {db: Reader; today: Day},
   dossier: Dossier,
   people: readonly PersonReference[],
 ) =>
-  determineBarReasons(
+  determineDocketExclusionReasons(
     dossier,
     people,
     await listOfficialRelatives(db, collectOfficialIds([...people, ...dossier.accused]), today),

@@ -24,7 +24,7 @@ export const canStillReadDocket = async (tx: Tx, id: string): Promise<boolean> =
   Boolean(await findReadableDocket(tx.db, tx.ability, id))
 
 /** Form options that redirect to the docket, or to the home page if the change has removed the user's access. */
-export const redirectByDocketAccess = <R extends AuthorisedDossier>(flashOf: (opened: R) => string) => ({
+export const buildDocketRedirectOptions = <R extends AuthorisedDossier>(flashOf: (opened: R) => string) => ({
   redirect: (isOpen: unknown, {docket}: R) => (isOpen ? docketPath(docket.id) : '/'),
   flash: (isOpen: unknown, opened: R) => (isOpen ? flashOf(opened) : 'docket.said.shutOut'),
 })

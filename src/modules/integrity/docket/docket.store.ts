@@ -3,8 +3,8 @@ import {type Ability, can, type Deps, type Reader, type RecordKind, rowById, wit
 import {readJson} from '#lib'
 import {selectRoleHolders} from '#services/accounts'
 import type {PersonIdentity} from '#services/from-paper'
-import {canAccessSomeDocket, notBarredCondition, selectAccessibleDockets} from './access.store.ts'
-import {loadBarReasons} from './concern.ts'
+import {canAccessSomeDocket, notBarredFromDocketCondition, selectAccessibleDockets} from './access.store.ts'
+import {loadDocketExclusionReasons} from './concern.ts'
 import {docketPath, docketStepSubject, docketSubject} from './docket.ts'
 import type {DocketStep, Dossier} from './dossier.ts'
 import type {DocketTable} from './tables.ts'
@@ -21,7 +21,7 @@ export const dockets = withEvents('docket', {
 })
 
 export const accusedRows = withEvents('accused', {...childEventOptions, known: ['name']})
-export const docketBars = withEvents('docketBar', {...childEventOptions, known: ['name']})
+export const docketBarredPeople = withEvents('docketBar', {...childEventOptions, known: ['name']})
 export const docketDuties = withEvents('docketDuty', {...childEventOptions, known: ['name', 'duty']})
 
 export const docketSteps = withEvents('docketStep', {
@@ -44,14 +44,18 @@ async function concernsPerson(deps: Source, person: PersonIdentity, id: string):
   const docket = await rowById(db, 'docket', id)
   if (!docket) return true
   const {accountId = null, officialId = null, name} = person
-  const [why] = await loadBarReasons({db, today: clock.today()}, await loadDossier(db, docket), [
+  const [why] = await loadDocketExclusionReasons({db, today: clock.today()}, await loadDossier(db, docket), [
     {accountId, officialId, name},
   ])
   return Boolean(why) || (docket.joinedToId !== null && concernsPerson(deps, person, docket.joinedToId))
 }
 
 async function hasBar(db: Reader, ability: Ability, id: string): Promise<boolean> {
-  const open = db.selectFrom('docket').select('joinedToId').where('id', '=', id).where(notBarredCondition(ability))
+  const open = db
+    .selectFrom('docket')
+    .select('joinedToId')
+    .where('id', '=', id)
+    .where(notBarredFromDocketCondition(ability))
   const docket = await open.executeTakeFirst()
   return !docket || (docket.joinedToId !== null && hasBar(db, ability, docket.joinedToId))
 }

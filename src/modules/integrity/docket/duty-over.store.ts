@@ -4,7 +4,7 @@
 import {type Expression, type SqlBool, sql} from 'kysely'
 import type {Reader} from '#core'
 import {sqlBangkokDay} from '#core'
-import {firstMoveDateSql, leftService} from '#modules/personnel'
+import {firstMoveDateSql, leftServiceStatus} from '#modules/personnel'
 import {selectRoleHolders} from '#services/accounts'
 import type {Day} from '#thai'
 
@@ -19,7 +19,7 @@ const assignedOn = (db: Reader) => sqlBangkokDay(db, sql.ref('docketDuty.recorde
  */
 export const expiredAssignmentCondition = (db: Reader, day: Day): Expression<SqlBool> =>
   sql`(coalesce(docket_duty.until_on, ${day}) < ${day}
-    or exists (select 1 from official where official.id = docket_duty.official_id and official.status = ${leftService})
+    or exists (select 1 from official where official.id = docket_duty.official_id and official.status = ${leftServiceStatus})
     or (docket_duty.duty <> 'investigator'
       and coalesce(${firstMoveDateSql(sql.ref<string>('docketDuty.officialId'), assignedOn(db))} <= ${day}, 0))
     or (docket_duty.duty = 'officer'

@@ -2,15 +2,20 @@
 
 import type {Tx} from '#core'
 import {invalidateAllAbilities} from '#services/accounts'
-import {type DocketBarReason, type DocketOfficeHolder, isSameDocketPerson, loadBarReasons} from './concern.ts'
-import {docketBars, docketDuties, dockets} from './docket.store.ts'
+import {
+  type DocketBarReason,
+  type DocketOfficeHolder,
+  isSameDocketPerson,
+  loadDocketExclusionReasons,
+} from './concern.ts'
+import {docketBarredPeople, docketDuties, dockets} from './docket.store.ts'
 import {type CaseManagerRole, caseManagerRoles, fallbackCaseManagerRole} from './docket.ts'
 import type {Dossier} from './dossier.ts'
 import {accountOfOfficial, hasApprovalRequests, listDocketOfficeHolders} from './guard.store.ts'
 import {lockDocket} from './lock.ts'
 import type {DocketBarTable, DocketDutyTable, DocketTable, PersonReference} from './tables.ts'
 
-export {isBarredFromDocket, isSameDocketPerson, loadBarReasons} from './concern.ts'
+export {isBarredFromDocket, isSameDocketPerson, loadDocketExclusionReasons} from './concern.ts'
 
 /**
  * Whether an access bar reliably blocks this person. If the person has an account, the bar must name it, because an
@@ -32,7 +37,7 @@ export async function addDocketBar(
 ) {
   const {officialId, name} = person
   const row = {docketId: docket.id, officialId, accountId: await resolveAccountId(tx, person), name, why}
-  await docketBars.add(tx, row, 'barred', {unitId: docket.unitId, ...(reason && {reason})})
+  await docketBarredPeople.add(tx, row, 'barred', {unitId: docket.unitId, ...(reason && {reason})})
 }
 
 const deskName = (desk: CaseManagerRole | null) => ({key: desk ? `docket.desk.${desk}` : 'dockets.alert.nobody'})
@@ -65,7 +70,7 @@ export async function refreshDocketAccess(
   const watchers = await listDocketOfficeHolders(tx.db, tx.today, registered)
   const {docket} = dossier
   const people = [...watchers, ...dossier.duties]
-  const barReasons = await loadBarReasons(tx, dossier, people)
+  const barReasons = await loadDocketExclusionReasons(tx, dossier, people)
   const excluded: PersonReference[] = []
   for (const [at, person] of people.entries()) {
     const why =

@@ -53,7 +53,7 @@ const filterByKind = <K extends DocketStepName>(steps: readonly DocketStep[], ki
   steps.filter(({kind}) => kinds.includes(kind as K)) as DocketStep<K>[]
 
 /** Lists the steps of these types, including those from before the proceedings were restarted. */
-export const listStepsAcrossRestarts = <K extends DocketStepName>(
+export const listStepsIncludingEarlierProceedings = <K extends DocketStepName>(
   whose: ProceedingsView,
   ...kinds: K[]
 ): DocketStep<K>[] => filterByKind(listApplicableSteps(whose), kinds)
@@ -113,7 +113,7 @@ export function isInquiryReportPending(whose: ProceedingsView): boolean {
 
 /** Whether the accused has transferred to another disciplinary authority. */
 export const hasAccusedTransferred = (whose: ProceedingsView): boolean =>
-  listStepsAcrossRestarts(whose, 'accused-moved').at(-1)?.details.stillOurs === false
+  listStepsIncludingEarlierProceedings(whose, 'accused-moved').at(-1)?.details.stillOurs === false
 
 const isAboutWholeDocket = (step: DocketStep) =>
   step.accusedId === null && !(step.kind === 'sent-on' && step.details.accusedIds)

@@ -5,7 +5,7 @@ import {
   attachSignedOriginal,
   findSignedOriginal,
   listDocumentEditions,
-  type OriginalInput,
+  type SignedOriginalScanInput,
 } from '#services/documents'
 import {listPaperEntries} from '#services/from-paper'
 import type {Day} from '#thai'
@@ -14,7 +14,12 @@ import {giftById} from './gift.store.ts'
 import {giftSubject} from './gift.ts'
 import {isGiftReportIssued} from './stage.ts'
 
-type ArchiveOptions = OriginalInput & {on?: Day; reason?: string; letter?: string | null; isSamePaper?: boolean}
+type ArchiveOptions = SignedOriginalScanInput & {
+  on?: Day
+  reason?: string
+  letter?: string | null
+  isSamePaper?: boolean
+}
 
 /**
  * Returns the document number and date of an archived version of a gift report. If no version is archived and the

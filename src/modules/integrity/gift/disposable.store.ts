@@ -2,7 +2,7 @@
 
 import type {Reader} from '#core'
 import {deleteResultsOfRecords} from '#modules/compliance'
-import {defineDisposalByDeletion, wipeServiceData} from '#services/disposal'
+import {defineDisposalByDeletion, wipeDataAttachedToRecords} from '#services/disposal'
 import {bangkokDay, fiscalYearOf} from '#thai'
 import {giftSubject} from './gift.ts'
 import {giftsRuleSubject} from './rule-subject.ts'
@@ -25,7 +25,7 @@ export const disposableGifts = defineDisposalByDeletion('gift', {
     return days.reduce<string>((last, day) => (day && day > last ? day : last), reportedOn)
   },
   async clear(tx, {id, unitId, state, receivedOn}) {
-    await wipeServiceData(tx, {[giftSubject]: [id]})
+    await wipeDataAttachedToRecords(tx, {[giftSubject]: [id]})
     await deleteResultsOfRecords(tx, giftsRuleSubject.subject.name, [id])
     return {unitId, fiscalYear: state === 'withdrawn' ? null : fiscalYearOf(receivedOn)}
   },

@@ -15,14 +15,14 @@ import {attachUploads, filesOfRecord} from '#services/files'
 import {
   listPaperEntries,
   markFromPaper,
-  noteSignature,
   type OnPaperHandler,
+  recordSignatureWithoutPageNotice,
   removeScans,
   withdrawSignatures,
 } from '#services/from-paper'
 import type {Day} from '#thai'
 import type {Input, Upload} from '#web'
-import {type IntegrityRecordChange, requireChangeAvailable} from '../record-changes.ts'
+import {type IntegrityRecordChange, requireRowOpenForChange} from '../record-changes.ts'
 import {archiveGiftReport} from './archive.actions.ts'
 import type {
   GiftCompletenessInput,
@@ -87,7 +87,7 @@ export async function reportGift(tx: Tx, deps: Deps, input: GiftReportInput): Pr
 
 export const ownGiftReportCorrection = gifts.correction({
   action: 'report',
-  guard: (_, gift) => requireChangeAvailable({isOpen: isGiftEditable}, gift),
+  guard: (_, gift) => requireRowOpenForChange({isOpen: isGiftEditable}, gift),
   async apply(tx, gift, input: GiftReportInput) {
     await gifts.change(tx, gift, buildGiftColumns(input))
     await attachGiftFiles(tx, gift, input.files)
@@ -122,7 +122,7 @@ export const giftActionDefinitions = {
 } as const
 
 const lockGiftForChange = async (tx: Tx, name: keyof typeof changeDefinitions, id: string, version: number) =>
-  requireChangeAvailable<GiftTable>(
+  requireRowOpenForChange<GiftTable>(
     changeDefinitions[name],
     await gifts.lockForUpdate(tx, id, changeDefinitions[name].action, version),
   )
@@ -151,7 +151,9 @@ export async function recordGiftRulingFromPaper(tx: Tx, deps: Deps, id: string, 
   const gift = await lockGiftForChange(tx, 'paper-decision', id, version)
   await applyRuling(tx, gift, input, 'decided-on-paper')
   const paper = {signer: input.decidedByName, doneOn: input.decidedOn, paperNumber: null}
-  await noteSignature(tx, deps, 'gift-ruled', {subjectId: id, unitId: gift.unitId}, paper, {field: 'decidedByName'})
+  await recordSignatureWithoutPageNotice(tx, deps, 'gift-ruled', {subjectId: id, unitId: gift.unitId}, paper, {
+    field: 'decidedByName',
+  })
   await archiveGiftReport(tx, deps, id, {
     on: input.decidedOn,
     letter,
@@ -204,7 +206,7 @@ export async function listGiftAttachments(db: Reader, id: string) {
  */
 export const giftReportCorrection = gifts.correction({
   action: changeDefinitions.correction.action,
-  guard: (_, gift) => requireChangeAvailable<GiftTable>(changeDefinitions.correction, gift),
+  guard: (_, gift) => requireRowOpenForChange<GiftTable>(changeDefinitions.correction, gift),
   async apply(
     tx,
     gift,

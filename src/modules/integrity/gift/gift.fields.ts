@@ -2,7 +2,7 @@
 import type {Reader} from '#core'
 import {loadUnitDirectoryOnDate} from '#modules/personnel'
 import {originalFields} from '#services/documents'
-import {paperFields} from '#services/from-paper'
+import {commonPaperRecordFields} from '#services/from-paper'
 import {field, type Input, type Option, type VersionedInput} from '#web'
 import {optionalChoice} from '#web/fields'
 import {giftItemKinds, giftOutcomes, giftReportParticulars, giverTypes} from './gift.ts'
@@ -82,14 +82,14 @@ export const giftSettlementFields = {
 }
 export type GiftSettlementInput = VersionedInput<typeof giftSettlementFields>
 
-export const giftCompletenessFields = {
+export const giftReportMissingDetailsFields = {
   itemsMissing: field.checkboxes(giftReportParticulars, 'gift.particular', {optional: true}),
   completedOn: field.actDay({optional: true}),
 }
-export type GiftCompletenessInput = VersionedInput<typeof giftCompletenessFields>
+export type GiftCompletenessInput = VersionedInput<typeof giftReportMissingDetailsFields>
 
 export const giftReasonFields = {reason: field.textarea(1000, {label: 'gift.field.reason'})}
 export type GiftReasonInput = VersionedInput<typeof giftReasonFields>
 
-const {signer: _, ...paper} = paperFields
+const {signer: _, ...paper} = commonPaperRecordFields
 export const paperGiftReportFields = {...giftReportFields, ...paper}

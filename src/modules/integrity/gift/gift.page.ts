@@ -1,7 +1,7 @@
 import {can, canSome, type Translate} from '#core'
-import {wordingPath} from '#services/documents'
+import {editDocumentWordingPath} from '#services/documents'
 import {type Day, formatBaht, formatDay} from '#thai'
-import {listPage, type PageReader, pageHead} from '#web'
+import {listPage, type PageViewerContext, pageHead} from '#web'
 import {interestsPath} from '../interest/interest.ts'
 import {buildLabelledFieldRows, listAvailableChangeLinks} from '../record-changes.ts'
 import {giftActionDefinitions} from './gift.actions.ts'
@@ -18,7 +18,7 @@ import {
 import {isGiftEditable} from './stage.ts'
 import type {GiftTable} from './tables.ts'
 
-export const giftTabs = (current: string, {ability, t}: Pick<PageReader, 'ability' | 't'>) => ({
+export const giftTabs = (current: string, {ability, t}: Pick<PageViewerContext, 'ability' | 't'>) => ({
   tabsLabel: t('gift.nav'),
   tabs: [
     {label: t('gift.many'), href: giftsPath},
@@ -41,7 +41,7 @@ export function giftBadge({state, ofGovernor, sentUpOn, outcome, ruling}: GiftTa
 
 type Years = {year: number; years: number[]; deleted: number}
 
-export function giftsPage(rows: readonly GiftTable[], {year, years, deleted}: Years, reader: PageReader) {
+export function giftsPage(rows: readonly GiftTable[], {year, years, deleted}: Years, reader: PageViewerContext) {
   const {lang, t} = reader
   const lacking = deleted > 0 && rows.length > 0 ? [t('gift.deleted', {count: deleted})] : []
   const place = {
@@ -85,7 +85,7 @@ export function giftsPage(rows: readonly GiftTable[], {year, years, deleted}: Ye
   )
 }
 
-export function giftPage(gift: GiftTable, giversAgency: string | null, {ability, lang, t}: PageReader) {
+export function giftPage(gift: GiftTable, giversAgency: string | null, {ability, lang, t}: PageViewerContext) {
   const day = (on: Day | null) => on && formatDay(on, lang, 'long')
   const path = giftPath(gift.id)
   const {reporter, post, agency, receiver, relation, giver, giverAddress, occasion} = gift
@@ -111,7 +111,13 @@ export function giftPage(gift: GiftTable, giversAgency: string | null, {ability,
       {label: t('gift.print'), href: `${path}/print`, icon: 'printer'},
       ...(corrects ? [{label: t('gift.correct'), href: `${path}/edit`, icon: 'pencil'}] : []),
       ...(corrects && gift.accountId !== null
-        ? [{label: t('wording.form.edit.title'), href: wordingPath(giftReportName, gift.id), icon: 'pencil'}]
+        ? [
+            {
+              label: t('wording.form.edit.title'),
+              href: editDocumentWordingPath(giftReportName, gift.id),
+              icon: 'pencil',
+            },
+          ]
         : []),
       ...links
         .filter((link) => link !== main)

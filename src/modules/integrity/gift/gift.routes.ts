@@ -5,7 +5,12 @@ import {loadOfficeNames} from '#services/approvals'
 import {countDeletedInYear, findFirstYearWithDeletions, showDeletedRecord} from '#services/disposal'
 import {listDuplicateRegistryNumberQuestions, showIssuedDocument} from '#services/documents'
 import {listFileViews} from '#services/files'
-import {buildScanOptions, createSignerSuggestions, loadSignerNotes, wrongScansField} from '#services/from-paper'
+import {
+  buildScanOptions,
+  createSignerSuggestions,
+  loadSignerNotes,
+  mistakenlyAttachedScansField,
+} from '#services/from-paper'
 import {loadTimeline} from '#services/history'
 import {applyListSortAndGrouping, listRoutes} from '#services/lists'
 import {type Day, fiscalYearOf, isSameFullName} from '#thai'
@@ -27,7 +32,7 @@ import {
   withdrawalForm,
 } from '#web'
 import {buildFieldError} from '#web/fields'
-import {requireChangeAvailable, validatePastActionDate} from '../record-changes.ts'
+import {requireRowOpenForChange, validatePastActionDate} from '../record-changes.ts'
 import * as act from './gift.actions.ts'
 import * as fields from './gift.fields.ts'
 import {giftBadge, giftCrumbs, giftPage, giftsPage} from './gift.page.ts'
@@ -145,7 +150,7 @@ function giftReportRoutes(router: Routes, deps: Deps): void {
     load: loadById(deps, gifts, 'record'),
     ...shared,
     ...correctionForm(deps, act.giftReportCorrection),
-    fields: {...fields.giftReportFields, wrongScans: wrongScansField, reason: correctionReason},
+    fields: {...fields.giftReportFields, wrongScans: mistakenlyAttachedScansField, reason: correctionReason},
     widgets: async (gift, t) => ({
       ...shared.widgets(gift, t),
       wrongScans: buildScanOptions(await act.listGiftAttachments(db, gift.id)),
@@ -179,7 +184,7 @@ function giftChangeRoutes(router: Routes, deps: Deps): void {
   const change = (name: keyof typeof act.giftActionDefinitions.all) => ({
     path: `${giftPath(':id')}/${name}`,
     load: loadById(deps, gifts, act.giftActionDefinitions.all[name].action),
-    requireOpen: (gift: GiftTable) => requireChangeAvailable<GiftTable>(act.giftActionDefinitions.all[name], gift),
+    requireOpen: (gift: GiftTable) => requireRowOpenForChange<GiftTable>(act.giftActionDefinitions.all[name], gift),
     version: ({version}: GiftTable) => version,
     page: ({reporter, giver, amount, items}: GiftTable, t: Translate) => ({
       lead: `${t('gift.about', {reporter, giver, amount, what: giftName({items})})} · ${t(`gift.form.${name}.lead`)}`,
@@ -259,7 +264,7 @@ function giftChangeRoutes(router: Routes, deps: Deps): void {
   })
   form('completeness', {
     ...change('completeness'),
-    fields: fields.giftCompletenessFields,
+    fields: fields.giftReportMissingDetailsFields,
     values: (gift) => ({itemsMissing: listMissingGiftReportDetails(gift), completedOn: gift.completedOn}),
     check: ({itemsMissing, completedOn}, {reportedOn}) => [
       ...problemIf(completedOn && itemsMissing?.length === 0, 'itemsMissing', 'form.choiceRequired'),

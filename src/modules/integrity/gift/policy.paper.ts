@@ -10,8 +10,8 @@ import {
 } from '#services/approvals'
 import {
   buildBodyFromStandardWording,
+  type DocumentAuthorGuard,
   type DocumentTemplate,
-  type RequireAuthor,
   readSignatureLines,
 } from '#services/documents'
 import {formatDay} from '#thai'
@@ -25,7 +25,7 @@ export const giftPolicyTitle = (fiscalYear: number): string =>
 
 export const splitPolicyParagraphs = ({words: text}: GiftPolicyTable): string[] => text.split(/\s*\n\s*/)
 
-const requireAuthor: RequireAuthor = async (_, db, {ability}, id) => {
+const requireAuthor: DocumentAuthorGuard = async (_, db, {ability}, id) => {
   const {unitId, state} = await giftPolicies.require(db, ability, id, 'propose')
   const record = {subject: giftPolicySubject, subjectId: id, unitId}
   return {record, href: policyPath(id), stage: state === 'draft' ? 'draft' : 'frozen'}

@@ -10,7 +10,7 @@ import {
 } from '#services/approvals'
 import {buildDraftLinksNotice, showIssuedDocument} from '#services/documents'
 import {createSignerSuggestions, listPaperEntries} from '#services/from-paper'
-import {listRoutes, plainList} from '#services/lists'
+import {defineSimpleListPage, listRoutes} from '#services/lists'
 import {fiscalYearOf} from '#thai'
 import {
   type Ctx,
@@ -19,9 +19,9 @@ import {
   loadById,
   loadRecordPanels,
   parseQueryParams,
-  plainOptions,
   type Routes,
   show,
+  toUntranslatedOptions,
   translatorFor,
 } from '#web'
 import {choice, optionalText} from '#web/fields'
@@ -38,7 +38,7 @@ import {
 import {giftPolicyApproval, giftPolicyTemplate, splitPolicyParagraphs} from './policy.paper.ts'
 
 const yearField = (years: string[]) =>
-  field.custom({kind: 'radios', options: plainOptions(years)}, choice(years).transform(Number))
+  field.custom({kind: 'radios', options: toUntranslatedOptions(years)}, choice(years).transform(Number))
 
 const routeOptions = (t: Translate) => giftPolicyApproval.routes.map(({id, label}) => ({value: id, label: t(label)}))
 
@@ -132,7 +132,7 @@ async function showPolicy(ctx: Ctx, deps: Deps): Promise<void> {
 }
 
 const policyList = (deps: Deps) =>
-  plainList(deps, {
+  defineSimpleListPage(deps, {
     path: giftPoliciesPath,
     messages: 'giftPolicy',
     title: 'giftPolicy.one',

@@ -2,7 +2,7 @@ import {type Ability, can, type Deps, type Reader, type Tx} from '#core'
 import {invalid, notFound} from '#lib'
 import {findRootUnitId, loadRuleDeadlines} from '#modules/compliance'
 import type {OfficialPositionSummary} from '#modules/personnel'
-import {noteLateEntry} from '#services/from-paper'
+import {logBackdatedActionForAuditors} from '#services/from-paper'
 import {type Day, formatDay} from '#thai'
 import type {RequestState, Upload} from '#web'
 import {checkFilingTimeliness, describeFilingTimeliness} from '../appeal/appeal.ts'
@@ -33,13 +33,13 @@ export async function loadGrievanceForm({db, ability, today}: {db: Reader; abili
   if (unitId === null || !can(ability, 'enter', docketSubject, {unitId})) throw notFound()
   const where = {db, provinceId: unitId, day: today}
   const asks = {
-    aggrieved: ask.official(where),
+    aggrieved: ask.officialPickerQuestion(where),
     cause: ask.singleChoice(grievanceCauseChoices),
     superior: ask.text(200, {help: 'grievance.superiorHelp'}),
     title: ask.text(200),
-    what: ask.lines(20_000, {rows: 6}),
-    causeKnownOn: ask.day(),
-    receivedOn: ask.day({first: formatDay(today, 'th', 'numeric')}),
+    what: ask.multilineTextQuestion(20_000, {rows: 6}),
+    causeKnownOn: ask.dateQuestion(),
+    receivedOn: ask.dateQuestion({first: formatDay(today, 'th', 'numeric')}),
   }
   return {where, asks}
 }
@@ -93,7 +93,13 @@ export async function fileGrievance(tx: Tx, deps: Deps, body: RequestState['body
     {...entry, unitId: where.provinceId, against},
     {named: cause === 'governor' ? ['governor'] : []},
   )
-  await noteLateEntry(tx, deps, 'docket-received', {subjectId: docket.id, unitId: docket.unitId}, receivedOn)
+  await logBackdatedActionForAuditors(
+    tx,
+    deps,
+    'docket-received',
+    {subjectId: docket.id, unitId: docket.unitId},
+    receivedOn,
+  )
   await addDocketBar(tx, docket, superior, 'named')
   await addDocketBar(tx, docket, toPersonRef(aggrieved), 'recused')
   const dossier = await refreshDocketAccess(tx, docket.id)

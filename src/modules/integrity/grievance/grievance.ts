@@ -6,7 +6,7 @@ import {deriveProceedingsState, findLastStep} from '../docket/state.ts'
 import {buildParagraphBlocks} from '../penalty/wording.ts'
 import * as ask from '../step/ask.ts'
 import {buildStepLabelledValuesBlock, formatDocketDocumentDate, thai} from '../step/paper.ts'
-import {type DocketSnapshot, defineStepKind, markStepAsNextIf} from '../step/step.ts'
+import {type DocketSnapshot, defineStepKind, markStepAsRequiredIf} from '../step/step.ts'
 import {buildStepDocumentBody} from '../step/step-wording.ts'
 
 export const newGrievancePath = '/integrity/grievances/new'
@@ -85,7 +85,8 @@ export const grievanceDecidedStep = defineStepKind({
   ...commonStepOptions,
   kind: 'grievance-decided',
   signed: true,
-  when: (now) => markStepAsNextIf(isOpenForStep(now, 'grievance-decided') && getGrievanceDecider(now) === 'governor'),
+  when: (now) =>
+    markStepAsRequiredIf(isOpenForStep(now, 'grievance-decided') && getGrievanceDecider(now) === 'governor'),
   words: 'required',
   own: ['words'],
   asks: (at) => ({
@@ -97,7 +98,7 @@ export const grievanceDecidedStep = defineStepKind({
         'withdrawn',
       ]),
     ),
-    remedy: ask.optionalLines(4000, {rows: 3}),
+    remedy: ask.optionalTextareaQuestion(4000, {rows: 3}),
   }),
   details(_at, {outcome, remedy}, refuse) {
     if (outcome === 'upheld' && remedy === null) refuse('remedy', 'grievance.problem.remedy')

@@ -5,7 +5,7 @@ import {isDepartedStatus, loadOfficialPositionsOnDate, type OfficialPositionSumm
 import {isSameFullName} from '#thai'
 import type {InquiryMember} from '../docket/details.ts'
 import type {StepSummary} from '../docket/dossier.ts'
-import {loadBarReasons} from '../docket/guard.ts'
+import {loadDocketExclusionReasons} from '../docket/guard.ts'
 import type {PersonReference} from '../docket/tables.ts'
 import * as ask from '../step/ask.ts'
 import type {DocketStepContext, ReportFieldError} from '../step/step.ts'
@@ -140,7 +140,7 @@ export async function findIneligibleMembers(
   members: readonly InquiryMember[],
 ): Promise<IneligibleMember[]> {
   const ids = members.flatMap(({officialId}) => officialId ?? [])
-  const concerns = await loadBarReasons(at, at, members.map(memberToPerson))
+  const concerns = await loadDocketExclusionReasons(at, at, members.map(memberToPerson))
   const posts = await loadOfficialPositionsOnDate(at.db, ids, at.today)
   return members.flatMap((member, place) => {
     const left = posts.some(({officialId, status}) => officialId === member.officialId && isDepartedStatus(status))

@@ -16,7 +16,7 @@ import {
   type DocketSnapshot,
   type DocketStepContext,
   defineStepKind,
-  markStepAsNextIf,
+  markStepAsRequiredIf,
   type ReportFieldError,
 } from '../step/step.ts'
 import {buildStepDocumentBody} from '../step/step-wording.ts'
@@ -30,7 +30,12 @@ import {
   validateAppointees,
 } from './appointees.ts'
 import {syncInquiryMembers} from './member-sync.ts'
-import {filterStepsByKind, findCompositionFaults, findCurrentInquiry, type InquiryCompositionFault} from './members.ts'
+import {
+  filterStepsByKind,
+  findCommitteeCompositionFaults,
+  findCurrentInquiry,
+  type InquiryCompositionFault,
+} from './members.ts'
 import {loadDisciplineParameter} from './numbers.ts'
 import {
   findActiveInquiryCommittee,
@@ -83,9 +88,9 @@ function buildCompositionQuestions(
   const seat = (name: string, optional = false) => ({...inquiryFieldLabels(name), first: first(name), optional})
   return {
     chair: ask.optionalText(240, seat('chair')),
-    rankConfirmed: ask.flag(inquiryFieldLabels('rankConfirmed')),
-    members: ask.optionalLines(4000, {...seat('members', joint), rows: 3}),
-    ...(joint && {outside: ask.optionalLines(4000, {...seat('outside', true), rows: 2})}),
+    rankConfirmed: ask.checkboxQuestion(inquiryFieldLabels('rankConfirmed')),
+    members: ask.optionalTextareaQuestion(4000, {...seat('members', joint), rows: 3}),
+    ...(joint && {outside: ask.optionalTextareaQuestion(4000, {...seat('outside', true), rows: 2})}),
     secretary: ask.optionalText(240, seat('secretary')),
     qualified: ask.optionalText(240, inquiryFieldLabels('qualified')),
     qualification: ask.optionalSingleChoice(
@@ -94,7 +99,7 @@ function buildCompositionQuestions(
         label: 'inquiry.field.qualification',
       },
     ),
-    ...(fromPaper && {asSigned: ask.flag(inquiryFieldLabels('asSigned'))}),
+    ...(fromPaper && {asSigned: ask.checkboxQuestion(inquiryFieldLabels('asSigned'))}),
   }
 }
 
@@ -201,7 +206,7 @@ async function validateComposition(
     if (below && !asSigned) problems.push(buildInquiryProblem('chair', 'chairBelow', values))
     if (below === null && !rankConfirmed) problems.push(buildInquiryProblem('rankConfirmed', 'notComparable', values))
   }
-  const faults = findCompositionFaults(members, fewest, false).filter(
+  const faults = findCommitteeCompositionFaults(members, fewest, false).filter(
     (fault) => !(asSigned && faultsAllowedOnPaper.includes(fault)),
   )
   return [...problems, ...faults.map((fault) => buildInquiryProblem(fieldOfFault[fault], `fault.${fault}`, {fewest}))]
@@ -260,7 +265,7 @@ export const inquiryOrderedStep = defineStepKind({
     const candidates = listInquiryCandidates(now)
     if (candidates.length === 0) return false
     return (
-      markStepAsNextIf(
+      markStepAsRequiredIf(
         !findActiveInquiryCommittee(now) && !isInvestigating(now) && candidates.some(({needed}) => needed),
       ) || 'possible'
     )
@@ -285,8 +290,8 @@ export const inquiryOrderedStep = defineStepKind({
     )
     return {
       accused: ask.multipleChoice(choices, {first: (due.length > 0 ? due : accused).map(({id}) => id)}),
-      words: ask.lines(2000, {rows: 3}),
-      namesChecked: ask.flag(inquiryFieldLabels('namesChecked')),
+      words: ask.multilineTextQuestion(2000, {rows: 3}),
+      namesChecked: ask.checkboxQuestion(inquiryFieldLabels('namesChecked')),
       ...(joint && {together: ask.optionalText(240, inquiryFieldLabels('together'))}),
       ...buildCompositionQuestions(at, joint),
     }
@@ -361,7 +366,7 @@ export const membersChangedStep = defineStepKind({
   handed: true,
   when(now) {
     const committee = findActiveInquiryCommittee(now)
-    return committee ? markStepAsNextIf(!committee.fit) || 'possible' : false
+    return committee ? markStepAsRequiredIf(!committee.fit) || 'possible' : false
   },
   letter: 'optional',
   isOrder: true,

@@ -8,8 +8,8 @@ import {findLastStep} from '../docket/state.ts'
 import * as ask from '../step/ask.ts'
 import {loadLetterSignatureBlock} from '../step/letter-signers.ts'
 import {buildStepLabelledValuesBlock, formatDocketDocumentDate, formatNameWithPost, thai} from '../step/paper.ts'
-import {buildServiceDetails, buildServiceQuestions, buildServiceSummary} from '../step/serving.ts'
-import {type DocketSnapshot, defineStepKind, markStepAsNextIf, markStepAsOptionalIf} from '../step/step.ts'
+import {appendDeemedServiceDate, buildDocumentDeliveryQuestions, buildDocumentServiceDetails} from '../step/serving.ts'
+import {type DocketSnapshot, defineStepKind, markStepAsOptionalIf, markStepAsRequiredIf} from '../step/step.ts'
 import {validateWitnessAnonymity} from './anonymity.ts'
 import {
   buildInquiryMemberChoices,
@@ -23,7 +23,7 @@ import {filterStepsByKind} from './members.ts'
 import {moveDeadlineToWorkingDay} from './numbers.ts'
 import {
   findActiveInquiryCommittee,
-  findOpinionMeeting,
+  findOpinionFormingMeeting,
   getHearingProgress,
   isMinorCaseWithoutCommittee,
   listInquiryMeetings,
@@ -57,7 +57,8 @@ export const chargeIssuedStep = defineStepKind({
       return false
     if (committee && !committee.working.some(({capacity}) => capacity === 'chair')) return false
     return (
-      markStepAsNextIf(!getHearingProgress(now).stage && !(committee && findOpinionMeeting(committee))) || 'possible'
+      markStepAsRequiredIf(!getHearingProgress(now).stage && !(committee && findOpinionFormingMeeting(committee))) ||
+      'possible'
     )
   },
   letter: 'optional',
@@ -68,11 +69,11 @@ export const chargeIssuedStep = defineStepKind({
   asks(at) {
     const others = findActiveInquiryCommittee(at)?.working.filter(({capacity}) => capacity !== 'chair')
     return {
-      act: ask.lines(8000, {help: 'inquiry.help.act'}),
+      act: ask.multilineTextQuestion(8000, {help: 'inquiry.help.act'}),
       whenWhere: ask.text(500),
       section: ask.text(240, inquiryFieldLabels('section')),
-      words: ask.lines(20_000, {rows: 6}),
-      namesChecked: ask.flag(inquiryFieldLabels('namesChecked')),
+      words: ask.multilineTextQuestion(20_000, {rows: 6}),
+      namesChecked: ask.checkboxQuestion(inquiryFieldLabels('namesChecked')),
       answerDays: ask.number(1, 90, {help: 'inquiry.help.answerDays'}),
       ...(others && {
         signers: ask.multipleChoice(buildInquiryMemberChoices(others), {first: others.map(({key}) => key)}),
@@ -128,19 +129,19 @@ export const chargeServedStep = defineStepKind({
   area: 'inquiry',
   about: 'accused',
   by: 'inquire',
-  when: (now) => markStepAsNextIf(canHearingProceed(now) && getHearingProgress(now).stage === 'charged'),
+  when: (now) => markStepAsRequiredIf(canHearingProceed(now) && getHearingProgress(now).stage === 'charged'),
   files: 'optional',
   own: ['onDay', 'files'],
   earliest: (now) => findLastHearingStep(now, 'charged')?.onDay,
   recounted: true,
-  asks: buildServiceQuestions,
+  asks: buildDocumentDeliveryQuestions,
   async details(at, input, refuse) {
-    const {way, knownOn} = buildServiceDetails('charge', input, refuse)
+    const {way, knownOn} = buildDocumentServiceDetails('charge', input, refuse)
     const days = findLastHearingStep(at, 'charged')?.details.answerDays ?? 0
     return {way, knownOn, answerBy: await moveDeadlineToWorkingDay(at, addDays(knownOn, days))}
   },
   says: (at, draft, answers) => [
-    ...buildServiceSummary(at, draft, answers),
+    ...appendDeemedServiceDate(at, draft, answers),
     {label: 'inquiry.charge-served.answerBy', value: toDateMessage(draft.details.answerBy ?? draft.details.knownOn)},
   ],
 })
@@ -153,7 +154,8 @@ export const defenceHeardStep = defineStepKind({
   when(now) {
     const {stage} = getHearingProgress(now)
     return (
-      canHearingProceed(now) && (markStepAsNextIf(stage === 'charge-served') || markStepAsOptionalIf(stage === 'heard'))
+      canHearingProceed(now) &&
+      (markStepAsRequiredIf(stage === 'charge-served') || markStepAsOptionalIf(stage === 'heard'))
     )
   },
   words: 'optional',

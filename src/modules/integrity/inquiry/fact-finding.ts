@@ -6,7 +6,7 @@ import {loadDisciplineLaw} from '../law.ts'
 import {isOutsideGovernorAuthority} from '../power/power.ts'
 import * as ask from '../step/ask.ts'
 import {formatDocketDocumentDate} from '../step/paper.ts'
-import {type DocketStepContext, defineStepKind, markStepAsNextIf} from '../step/step.ts'
+import {type DocketStepContext, defineStepKind, markStepAsRequiredIf} from '../step/step.ts'
 import {buildStepDocumentBody} from '../step/step-wording.ts'
 import {
   describeMembers,
@@ -41,7 +41,7 @@ export const factFindingOrderedStep = defineStepKind({
     if (!isInvestigating(now)) return false
     const finding = findLatestFactFinding(now)
     const isOurs = now.accused.length === 0 || !now.accused.every(isOutsideGovernorAuthority)
-    return markStepAsNextIf(isOurs && (!finding || (finding.open && finding.members.length === 0))) || 'possible'
+    return markStepAsRequiredIf(isOurs && (!finding || (finding.open && finding.members.length === 0))) || 'possible'
   },
   letter: 'optional',
   isOrder: true,
@@ -49,7 +49,7 @@ export const factFindingOrderedStep = defineStepKind({
   own: ['words'],
   asks: () => ({
     chair: ask.text(240, {help: 'docket.help.official'}),
-    members: ask.optionalLines(4000, {...inquiryFieldLabels('members'), rows: 3}),
+    members: ask.optionalTextareaQuestion(4000, {...inquiryFieldLabels('members'), rows: 3}),
     secretary: ask.optionalText(240, inquiryFieldLabels('secretary')),
   }),
   details: async (at, input, refuse) => ({members: await resolveEnteredMembers(at, input, refuse)}),
@@ -92,14 +92,16 @@ export const factFindingReportedStep = defineStepKind({
   about: 'docket',
   by: 'inquire',
   when: (now) =>
-    markStepAsNextIf(listActiveInvestigators(now).length > 0 && !hasExcludedMember(now, listActiveInvestigators(now))),
+    markStepAsRequiredIf(
+      listActiveInvestigators(now).length > 0 && !hasExcludedMember(now, listActiveInvestigators(now)),
+    ),
   letter: 'optional',
   files: 'optional',
   own: ['words'],
   earliest: (now) => findLatestFactFinding(now)?.order.onDay,
   asks: () => ({
-    words: ask.lines(20_000, {rows: 6}),
-    reasons: ask.lines(8000),
+    words: ask.multilineTextQuestion(20_000, {rows: 6}),
+    reasons: ask.multilineTextQuestion(8000),
     grounds: ask.singleChoice(ask.translatedChoices('inquiry.grounds', ['yes', 'no'])),
   }),
   details: (_at, {grounds}) => ({grounds: grounds === 'yes'}),

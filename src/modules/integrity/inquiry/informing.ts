@@ -3,8 +3,8 @@ import {textBlock} from '#services/approvals'
 import type {DocketStep} from '../docket/dossier.ts'
 import type {AccusedTable} from '../docket/tables.ts'
 import {buildStepLabelledValuesBlock, formatDocketDocumentDate, formatNameWithPost, thai} from '../step/paper.ts'
-import {buildServiceDetails, buildServiceQuestions, buildServiceSummary} from '../step/serving.ts'
-import {type DocketStepContext, defineStepKind, markStepAsNextIf, type StepDocument} from '../step/step.ts'
+import {appendDeemedServiceDate, buildDocumentDeliveryQuestions, buildDocumentServiceDetails} from '../step/serving.ts'
+import {type DocketStepContext, defineStepKind, markStepAsRequiredIf, type StepDocument} from '../step/step.ts'
 import {filterStepsByKind} from './members.ts'
 import {loadDisciplineParameter} from './numbers.ts'
 import {findActiveInquiryCommittee, type InquiryCommittee, requireInquiryCommittee} from './stage.ts'
@@ -24,7 +24,7 @@ export const chairInformedStep = defineStepKind({
   by: 'inquire',
   when(now) {
     const committee = findActiveInquiryCommittee(now)
-    return markStepAsNextIf(committee?.fit && filterStepsByKind(committee, 'chair-informed').length === 0)
+    return markStepAsRequiredIf(committee?.fit && filterStepsByKind(committee, 'chair-informed').length === 0)
   },
   files: 'optional',
   own: ['onDay'],
@@ -103,14 +103,14 @@ export const orderServedStep = defineStepKind({
   by: 'edit',
   when(now) {
     const committee = findActiveInquiryCommittee(now)
-    return markStepAsNextIf(committee && !findOrderServedStep(committee, now.who))
+    return markStepAsRequiredIf(committee && !findOrderServedStep(committee, now.who))
   },
   files: 'optional',
   own: ['onDay', 'files'],
   earliest: (now) => latestOrder(requireInquiryCommittee(now)).onDay,
-  asks: buildServiceQuestions,
-  details: (_at, input, refuse) => buildServiceDetails('order', input, refuse),
-  says: buildServiceSummary,
+  asks: buildDocumentDeliveryQuestions,
+  details: (_at, input, refuse) => buildDocumentServiceDetails('order', input, refuse),
+  says: appendDeemedServiceDate,
   async paper(at, {onDay, details}, {witness, posted}) {
     const cited = formatInquiryOrderCitation(
       (await loadProvinceTitles(at)).province,

@@ -7,7 +7,7 @@ import {isFinalDocketState} from '../docket/docket.ts'
 import {deriveProceedingsState} from '../docket/state.ts'
 import * as ask from '../step/ask.ts'
 import {buildStepLabelledValuesBlock, formatDocketDocumentDate} from '../step/paper.ts'
-import {type DocketSnapshot, defineStepKind, markStepAsNextIf, markStepAsOptionalIf} from '../step/step.ts'
+import {type DocketSnapshot, defineStepKind, markStepAsOptionalIf, markStepAsRequiredIf} from '../step/step.ts'
 import {buildStepDocumentBody} from '../step/step-wording.ts'
 import {buildInquiryProblem} from './appointees.ts'
 import {filterStepsByKind, findCurrentInquiry, type Inquiry} from './members.ts'
@@ -123,7 +123,7 @@ export const delayReportedStep = defineStepKind({
     const [first] = listInquiryMeetings(inquiry, 'first')
     const reportBy = first?.details.reportBy
     if (!first) return false
-    if (findActiveInquiryCommittee(now)) return markStepAsNextIf(reportBy && now.today >= reportBy) || 'possible'
+    if (findActiveInquiryCommittee(now)) return markStepAsRequiredIf(reportBy && now.today >= reportBy) || 'possible'
     return markStepAsOptionalIf(
       reportBy && filterStepsByKind(inquiry, 'inquiry-reported').some(({onDay}) => onDay > reportBy),
     )
@@ -175,7 +175,7 @@ export const naccNotifiedStep = defineStepKind({
   signed: true,
   when: (now) =>
     findUnreportedInquiry(now, 'nacc-told')
-      ? markStepAsNextIf(listAccusedInOrder(now).some((who) => isCorruptionCase({...now, who}))) ||
+      ? markStepAsRequiredIf(listAccusedInOrder(now).some((who) => isCorruptionCase({...now, who}))) ||
         markStepAsOptionalIf(!isFinalDocketState(now.docket.state))
       : false,
   letter: 'optional',

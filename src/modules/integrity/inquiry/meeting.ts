@@ -11,8 +11,8 @@ import {
   type DocketSnapshot,
   type DocketStepContext,
   defineStepKind,
-  markStepAsNextIf,
   markStepAsOptionalIf,
+  markStepAsRequiredIf,
 } from '../step/step.ts'
 import {
   buildInquiryMemberChoices,
@@ -25,7 +25,7 @@ import {filterStepsByKind, listMemberObjections} from './members.ts'
 import {
   areAllAccusedHeard,
   findActiveInquiryCommittee,
-  findOpinionMeeting,
+  findOpinionFormingMeeting,
   getHearingProgress,
   type InquiryCommittee,
   isInvestigating,
@@ -97,7 +97,7 @@ function listMeetingPurposes(
   if (listInquiryMeetings(committee, 'charge').length === 0) return {open: ['questioning', 'charge'], awaited: 'charge'}
   if (!areAllAccusedHeard(now, committee)) return {open: ['questioning', 'charge'], awaited: null}
   const isDue =
-    committee.accused.some((who) => getHearingProgress({...now, who}).stage) && !findOpinionMeeting(committee)
+    committee.accused.some((who) => getHearingProgress({...now, who}).stage) && !findOpinionFormingMeeting(committee)
   return {open: ['questioning', 'charge', 'opinion'], awaited: isDue ? 'opinion' : null}
 }
 
@@ -113,7 +113,7 @@ export const inquiryMeetingStep = defineStepKind({
     const {awaited} = listMeetingPurposes(now, committee)
     const fewest = order.details.fewest ?? order.details.members.length
     return (
-      markStepAsNextIf(awaited && working.length >= calculateInquiryQuorum(awaited, members.length, fewest)) ||
+      markStepAsRequiredIf(awaited && working.length >= calculateInquiryQuorum(awaited, members.length, fewest)) ||
       'possible'
     )
   },
@@ -134,7 +134,7 @@ export const inquiryMeetingStep = defineStepKind({
       present: ask.multipleChoice(buildInquiryMemberChoices(committee.members), inquiryFieldLabels('present')),
       ...(awaited === 'first' &&
         committee.order.details.serious && {
-          whyLate: ask.optionalLines(2000, {...inquiryFieldLabels('whyLate'), rows: 2}),
+          whyLate: ask.optionalTextareaQuestion(2000, {...inquiryFieldLabels('whyLate'), rows: 2}),
         }),
     }
   },

@@ -5,7 +5,7 @@ import {invalidateAllAbilities} from '#services/accounts'
 import type {JobRunner} from '#services/jobs'
 import {addDays} from '#thai'
 import type {DocketStepDetails, InquiryMember} from '../docket/details.ts'
-import {docketBars, docketSteps} from '../docket/docket.store.ts'
+import {docketBarredPeople, docketSteps} from '../docket/docket.store.ts'
 import type {Dossier, StepSummary} from '../docket/dossier.ts'
 import {
   addDocketBar,
@@ -124,7 +124,7 @@ export async function undoAutomaticMemberRemoval(
   )
   for (const bar of ofLapse)
     if (!upheld && bar.liftedReason === null)
-      await docketBars.change(tx, bar, {liftedReason: reason}, 'unbarred', {unitId})
+      await docketBarredPeople.change(tx, bar, {liftedReason: reason}, 'unbarred', {unitId})
   await invalidateAllAbilities(tx)
   return {...at, ...(await refreshDocketAccess(tx, id))}
 }

@@ -102,7 +102,7 @@ export function listSuspendedMembers(of: DocketScope, today: Day): InquiryMember
 
 export type InquiryCompositionFault = 'too-few' | 'no-chair' | 'no-secretary' | 'none-qualified' | 'chair-below'
 
-export function findCompositionFaults(
+export function findCommitteeCompositionFaults(
   members: readonly InquiryMember[],
   fewest: number,
   chairBelowAccused: boolean,
@@ -124,5 +124,5 @@ export function listCurrentCommitteeFaults(of: DocketScope, today: Day): Inquiry
   const latest = filterStepsByKind(inquiry, 'inquiry-ordered', 'members-changed').at(-1)
   if (!inquiry || !latest) return []
   const {members, fewest = members.length} = inquiry.order.details
-  return findCompositionFaults(listInquiryMembers(of, today), fewest, latest.details.chairBelowAccused)
+  return findCommitteeCompositionFaults(listInquiryMembers(of, today), fewest, latest.details.chairBelowAccused)
 }

@@ -13,8 +13,8 @@ import {
   type DocketSnapshot,
   type DocketStepContext,
   defineStepKind,
-  markStepAsNextIf,
   markStepAsOptionalIf,
+  markStepAsRequiredIf,
 } from '../step/step.ts'
 import {buildStepDocumentBody} from '../step/step-wording.ts'
 import {buildInquiryMemberChoices, buildInquiryProblem} from './appointees.ts'
@@ -59,7 +59,7 @@ export const memberObjectionStep = defineStepKind({
   asks: (at) => ({
     member: ask.singleChoice(buildInquiryMemberChoices(requireInquiryCommittee(at).members)),
     ground: ask.singleChoice(ask.translatedChoices('inquiry.ground', objectionGrounds)),
-    learntOn: ask.optionalDay({help: 'inquiry.help.learntOn'}),
+    learntOn: ask.optionalDateQuestion({help: 'inquiry.help.learntOn'}),
   }),
   async details(at, {member, ground, learntOn, onDay}, refuse) {
     const committee = requireInquiryCommittee(at)
@@ -162,7 +162,7 @@ export const objectionAnsweredStep = defineStepKind({
   area: 'inquiry',
   about: 'docket',
   by: 'edit',
-  when: (now) => markStepAsNextIf(openObjections(now).some((each) => !isAnswered(now, each))),
+  when: (now) => markStepAsRequiredIf(openObjections(now).some((each) => !isAnswered(now, each))),
   lapsedAfter: listLapsedDeadlines,
   words: 'required',
   files: 'optional',
@@ -194,7 +194,7 @@ export const objectionDecidedStep = defineStepKind({
   signed: true,
   handed: true,
   when: (now) =>
-    markStepAsNextIf(openObjections(now).length > 0) || markStepAsOptionalIf(undecidedLapses(now).length > 0),
+    markStepAsRequiredIf(openObjections(now).length > 0) || markStepAsOptionalIf(undecidedLapses(now).length > 0),
   isOnlyFromPaper: (now) => openObjections(now).length === 0,
   letter: 'optional',
   isOrder: true,
@@ -275,7 +275,8 @@ export const memberRemovedStep = defineStepKind({
   about: 'docket',
   by: 'edit',
   when: (now) =>
-    markStepAsNextIf(hasExcludedMember(now, activeMembers(now))) || markStepAsOptionalIf(activeMembers(now).length > 0),
+    markStepAsRequiredIf(hasExcludedMember(now, activeMembers(now))) ||
+    markStepAsOptionalIf(activeMembers(now).length > 0),
   words: 'required',
   files: 'optional',
   earliest: (now) => filterStepsByKind(now, 'fact-finding-ordered', 'inquiry-ordered').at(-1)?.onDay,

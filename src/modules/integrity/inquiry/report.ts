@@ -8,7 +8,7 @@ import {isSeriousPenalty} from '../penalty/case-status.ts'
 import {validateOffenceSection} from '../penalty/offence.ts'
 import * as ask from '../step/ask.ts'
 import {formatDocketDocumentDate, thai} from '../step/paper.ts'
-import {type DocketStepContext, defineStepKind, markStepAsNextIf, type ReportFieldError} from '../step/step.ts'
+import {type DocketStepContext, defineStepKind, markStepAsRequiredIf, type ReportFieldError} from '../step/step.ts'
 import {buildStepDocumentBody} from '../step/step-wording.ts'
 import {buildInquiryMemberChoices, selectMembersByKeys, validateMembersStillEligible} from './appointees.ts'
 import {buildEvidenceBlocks} from './evidence.ts'
@@ -16,7 +16,7 @@ import {filterStepsByKind} from './members.ts'
 import {
   areAllAccusedHeard,
   findActiveInquiryCommittee,
-  findOpinionMeeting,
+  findOpinionFormingMeeting,
   getHearingProgress,
   requireInquiryCommittee,
 } from './stage.ts'
@@ -104,27 +104,27 @@ export const inquiryReportedStep = defineStepKind({
   when(now) {
     const committee = findActiveInquiryCommittee(now)
     if (!committee?.fit || committee.working.length < committee.members.length) return false
-    return markStepAsNextIf(areAllAccusedHeard(now, committee) && findOpinionMeeting(committee))
+    return markStepAsRequiredIf(areAllAccusedHeard(now, committee) && findOpinionFormingMeeting(committee))
   },
   letter: 'optional',
   files: 'optional',
   own: ['onDay', 'words'],
-  earliest: (now) => findOpinionMeeting(requireInquiryCommittee(now))?.onDay,
+  earliest: (now) => findOpinionFormingMeeting(requireInquiryCommittee(now))?.onDay,
   asks(at) {
     const committee = requireInquiryCommittee(at)
-    const voters = selectMembersByKeys(committee.members, findOpinionMeeting(committee)?.details.present ?? [])
+    const voters = selectMembersByKeys(committee.members, findOpinionFormingMeeting(committee)?.details.present ?? [])
     return {
-      found: ask.lines(20_000, {rows: 6}),
-      words: ask.lines(20_000, {rows: 6}),
+      found: ask.multilineTextQuestion(20_000, {rows: 6}),
+      words: ask.multilineTextQuestion(20_000, {rows: 6}),
       ...(Object.assign({}, ...committee.accused.map((who) => buildOpinionQuestions(at, who))) as Record<never, never>),
       dissenters: ask.multipleChoice(buildInquiryMemberChoices(voters), {optional: true}),
-      dissent: ask.optionalLines(8000),
+      dissent: ask.optionalTextareaQuestion(8000),
     }
   },
   details(at, input, refuse) {
     const committee = requireInquiryCommittee(at)
     const {dissenters, dissent} = input
-    const voters = findOpinionMeeting(committee)?.details.present.length ?? 0
+    const voters = findOpinionFormingMeeting(committee)?.details.present.length ?? 0
     if (dissenters.length > 0 && dissent === null) refuse('dissent', 'inquiry.problem.noDissent')
     if (dissenters.length === 0 && dissent !== null) refuse('dissenters', 'inquiry.problem.noDissenter')
     if (dissenters.length * 2 > voters) refuse('dissenters', 'inquiry.problem.majorityDissents')

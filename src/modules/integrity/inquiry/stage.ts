@@ -139,7 +139,7 @@ export const areAllAccusedHeard = (now: Dossier, {accused}: InquiryCommittee): b
  * Finds the meeting at which the committee formed its opinion. The meeting no longer counts if someone was later
  * charged or heard, or a further inquiry was ordered.
  */
-export function findOpinionMeeting(inquiry: Inquiry): DocketStep<'meeting'> | undefined {
+export function findOpinionFormingMeeting(inquiry: Inquiry): DocketStep<'meeting'> | undefined {
   const meeting = listInquiryMeetings(inquiry, 'opinion').at(-1)
   const since =
     meeting &&

@@ -5,7 +5,7 @@ import {attachUploads} from '#services/files'
 import type {Day} from '#thai'
 import {field, type Input, type Upload, type VersionedInput} from '#web'
 import {type GiftReasonInput, giftFilesField, giverAgencyField} from '../gift/gift.fields.ts'
-import {type IntegrityRecordChange, requireChangeAvailable} from '../record-changes.ts'
+import {type IntegrityRecordChange, requireRowOpenForChange} from '../record-changes.ts'
 import {interests, listInterestsOfOfficials, postChanges} from './interest.store.ts'
 import {
   awaitsDeclaration,
@@ -76,7 +76,7 @@ export const interestActionDefinitions = {
 } as const
 
 export async function giveUpInterest(tx: Tx, id: string, {givenUpOn, reason, version}: EndInput): Promise<void> {
-  const interest = requireChangeAvailable(end, await interests.lockForUpdate(tx, id, end.action, version))
+  const interest = requireRowOpenForChange(end, await interests.lockForUpdate(tx, id, end.action, version))
   await interests.change(tx, interest, {givenUpOn}, 'given-up', {reason})
 }
 
@@ -94,7 +94,10 @@ const all = {
 export const postChangeSteps = {subject: postChangeSubject, words: 'postChange', address: postChangePath, all} as const
 
 const lockPostChangeForStep = async (tx: Tx, name: keyof typeof all, id: string, version: number) =>
-  requireChangeAvailable<PostChangeTable>(all[name], await postChanges.lockForUpdate(tx, id, all[name].action, version))
+  requireRowOpenForChange<PostChangeTable>(
+    all[name],
+    await postChanges.lockForUpdate(tx, id, all[name].action, version),
+  )
 
 const attach = (tx: Tx, {id, unitId}: PostChangeTable, files: Upload[]) =>
   attachUploads(tx, files, {subject: postChangeSubject, subjectId: id, unitId})
@@ -125,7 +128,7 @@ export async function recordNaccNotice(tx: Tx, id: string, {version, files, ...i
  * Sets whether the NACC notice and declaration duties apply to an official's change of position. 'waiver' records HR's
  * finding that the position is not NACC-designated, and 'revival' reverses that finding.
  */
-export async function setPositionChangeExemption(
+export async function setNaccDeclarationExemption(
   tx: Tx,
   name: 'waiver' | 'revival',
   id: string,

@@ -1,6 +1,6 @@
 import {can, type Translate} from '#core'
 import {addDays, addMonths, type Day, formatDay} from '#thai'
-import {listPage, type PageReader, pageHead} from '#web'
+import {listPage, type PageViewerContext, pageHead} from '#web'
 import {giftTabs} from '../gift/gift.page.ts'
 import type {GiftLaw} from '../gift/law.ts'
 import {buildLabelledFieldRows, listAvailableChangeLinks} from '../record-changes.ts'
@@ -32,7 +32,7 @@ type PostChangeListData = {
 }
 
 /** Builds the page that lists position changes, followed by the other officials who have declared an interest. */
-export function postChangeListPage({changes, interests, names, ownId}: PostChangeListData, reader: PageReader) {
+export function postChangeListPage({changes, interests, names, ownId}: PostChangeListData, reader: PageViewerContext) {
   const {lang, t} = reader
   const place = {
     ...pageHead(t('interest.many')),
@@ -82,7 +82,7 @@ export function interestsCard(
   holder: {officialId: string; unitId: string},
   rows: readonly InterestTable[],
   agencies: ReadonlyMap<string, {label: string}>,
-  {ability, t}: PageReader,
+  {ability, t}: PageViewerContext,
   from?: string,
 ) {
   const add = `${officialInterestsPath(holder.officialId)}/new${from ? `?from=${from}` : ''}`
@@ -107,7 +107,12 @@ export function interestsCard(
   }
 }
 
-export function postChangePage(change: PostChangeTable, interests: InterestTable[], law: GiftLaw, reader: PageReader) {
+export function postChangePage(
+  change: PostChangeTable,
+  interests: InterestTable[],
+  law: GiftLaw,
+  reader: PageViewerContext,
+) {
   const {ability, lang, t} = reader
   const {name, postTaken, postLeft, effectiveOn, naccLetter} = change
   const day = (on: Day | null) => on && formatDay(on, lang, 'long')

@@ -3,7 +3,7 @@ import {forbidden, idPattern, notFound} from '#lib'
 import {unitDirectory} from '#modules/personnel'
 import {findDeletionMarker, showDeletedRecord} from '#services/disposal'
 import {listFileViews} from '#services/files'
-import {buildScanOptions, removeScans, wrongScansField} from '#services/from-paper'
+import {buildScanOptions, mistakenlyAttachedScansField, removeScans} from '#services/from-paper'
 import {loadTimeline} from '#services/history'
 import {listRoutes} from '#services/lists'
 import {
@@ -25,7 +25,7 @@ import {buildFieldError, checkboxFlag} from '#web/fields'
 import {giftFilesField, giftReasonFields, giverAgencyField, loadGiverAgencyOptions} from '../gift/gift.fields.ts'
 import {giftTabs} from '../gift/gift.page.ts'
 import {loadGiftLaw} from '../gift/law.ts'
-import {requireChangeAvailable, validatePastActionDate} from '../record-changes.ts'
+import {requireRowOpenForChange, validatePastActionDate} from '../record-changes.ts'
 import * as act from './interest.actions.ts'
 import {buildPostChangeBadge, interestsCard, postChangeListPage, postChangePage} from './interest.page.ts'
 import {interests, listInterestsOfOfficials, postChanges} from './interest.store.ts'
@@ -68,7 +68,7 @@ const postChangeCorrectionFields = {
   declaredOn: stepDateField,
   naccToldOn: stepDateField,
   naccLetter: field.text(120, {optional: true}),
-  wrongScans: wrongScansField,
+  wrongScans: mistakenlyAttachedScansField,
   reason: correctionReason,
 }
 
@@ -126,7 +126,7 @@ function interestFormRoutes(router: Routes, deps: Deps): void {
   })
   form('end', {
     path: `${interestPath(':id')}/end`,
-    requireOpen: (interest) => requireChangeAvailable(act.interestActionDefinitions.all.end, interest),
+    requireOpen: (interest) => requireRowOpenForChange(act.interestActionDefinitions.all.end, interest),
     fields: act.giveUpInterestFields,
     suggest: () => ({givenUpOn: clock.today()}),
     version: ({version}) => version,
@@ -159,7 +159,7 @@ function postChangeFormRoutes(router: Routes, deps: Deps): void {
   const step = (name: keyof typeof all) => ({
     path: `${postChangePath(':id')}/${name}`,
     load: loadById(deps, postChanges, all[name].action),
-    requireOpen: (change: PostChangeTable) => requireChangeAvailable<PostChangeTable>(all[name], change),
+    requireOpen: (change: PostChangeTable) => requireRowOpenForChange<PostChangeTable>(all[name], change),
     version: ({version}: PostChangeTable) => version,
     page: (change: PostChangeTable, t: Translate) => ({
       lead: `${change.name} ${change.postTaken ?? change.postLeft} · ${t(`postChange.form.${name}.lead`)}`,
@@ -195,7 +195,7 @@ function postChangeFormRoutes(router: Routes, deps: Deps): void {
     form(name, {
       ...step(name),
       fields: giftReasonFields,
-      run: (tx, {id}, input, {version}) => act.setPositionChangeExemption(tx, name, id, {...input, version}),
+      run: (tx, {id}, input, {version}) => act.setNaccDeclarationExemption(tx, name, id, {...input, version}),
     })
   form('correction', {
     path: `${postChangePath(':id')}/correction`,

@@ -22,7 +22,7 @@ export const interestHolderTypes = ['self', 'spouse'] as const
  * Returns true if a position matches the setting that lists the NACC-designated positions. Each line of the setting is
  * a position type, a type with its level, or the start of a position title.
  */
-export const isDesignatedPosition = (
+export const isNaccDesignatedPosition = (
   position: Pick<OfficialPositionSummary, 'post' | 'positionType' | 'positionLevel'>,
   listed: readonly string[],
 ) => {

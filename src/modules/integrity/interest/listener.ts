@@ -12,7 +12,7 @@ import {
 import {readSetting} from '#services/settings'
 import {addDays} from '#thai'
 import {listIssuedOrdersByIds, postChanges, postChangesOfOrder, selectLinesOfPersonnelOrder} from './interest.store.ts'
-import {isDesignatedPosition} from './interest.ts'
+import {isNaccDesignatedPosition} from './interest.ts'
 import type {PostChangeTable} from './tables.ts'
 
 type Order = Awaited<ReturnType<typeof listIssuedOrdersByIds>>[number]
@@ -50,7 +50,7 @@ async function detectPostChanges({db, today}: Tx, {id, state, effectiveOn}: Orde
   if (rows.length === 0) return []
   const listed = await readSetting(db, 'integrity.declaringPosts', today)
   const postOf = (posting?: OfficialPositionSummary) =>
-    posting && !isDepartedStatus(posting.status) && isDesignatedPosition(posting, listed)
+    posting && !isDepartedStatus(posting.status) && isNaccDesignatedPosition(posting, listed)
       ? [posting.post, posting.agency].join(' ').trim()
       : null
   const newcomers = new Set(

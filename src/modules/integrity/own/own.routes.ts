@@ -11,7 +11,7 @@ import type {DocketStep, Dossier} from '../docket/dossier.ts'
 import type {AccusedTable, DocketTable} from '../docket/tables.ts'
 import {loadDisciplineLaw} from '../law.ts'
 import {buildAmendmentNotices, stepTemplate} from '../step/paper.ts'
-import {findStepIdsWithDocuments, hasServedCase, selectServedCases} from './own.store.ts'
+import {findStepIdsWithDocuments, selectCasesServedOnAccused, wasServedAsAccused} from './own.store.ts'
 import {type AccusedVisibleStep, listStepsVisibleToAccused, ownCasesPath} from './own.ts'
 
 /** A case as the accused sees it. `due` lists the deadlines of the actions that the accused can still take. */
@@ -66,8 +66,8 @@ async function loadServedCases(ctx: Ctx, deps: Deps): Promise<ServedCase[]> {
   const {db} = deps
   const today = deps.clock.today()
   const {actor} = ctx.state.caller
-  if (!(await hasServedCase(db, actor))) return []
-  const rows = await selectServedCases(db, actor).selectAll('docket').orderBy('docket.id', 'desc').execute()
+  if (!(await wasServedAsAccused(db, actor))) return []
+  const rows = await selectCasesServedOnAccused(db, actor).selectAll('docket').orderBy('docket.id', 'desc').execute()
   const [dossiers, law, calendar] = await Promise.all([
     loadDossiers(db, rows),
     loadDisciplineLaw({deps, db}),

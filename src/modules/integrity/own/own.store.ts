@@ -7,7 +7,7 @@ type AccountIdentity = Pick<Actor, 'accountId' | 'officialId'>
  * Builds the query for the cases in which this official is accused and has been served a document, limited to cases for
  * which this account has been confirmed.
  */
-export const selectServedCases = (db: Reader, {accountId, officialId}: AccountIdentity) =>
+export const selectCasesServedOnAccused = (db: Reader, {accountId, officialId}: AccountIdentity) =>
   db
     .selectFrom('accused')
     .innerJoin('docket', 'docket.id', 'accused.docketId')
@@ -29,10 +29,10 @@ const mayBeAccused = createRowPrecheck((db) =>
   db.selectFrom('accused').select('accountId').where('accountId', 'is not', null),
 )
 const firstServed = cachedQuery((db: Reader, whose: AccountIdentity) =>
-  selectServedCases(db, whose).select('accused.id').limit(1),
+  selectCasesServedOnAccused(db, whose).select('accused.id').limit(1),
 )
 
-export const hasServedCase = async (db: Reader, {accountId, officialId}: AccountIdentity): Promise<boolean> =>
+export const wasServedAsAccused = async (db: Reader, {accountId, officialId}: AccountIdentity): Promise<boolean> =>
   (await mayBeAccused(db, {accountId})) && (await firstServed(db, {accountId, officialId})).length > 0
 
 export async function findStepIdsWithDocuments(db: Reader, ids: string[]): Promise<Set<string>> {

@@ -1,6 +1,6 @@
 import type {Caller, Deps} from '#core'
 import type {Task} from '#services/tasks'
-import {hasServedCase} from './own.store.ts'
+import {wasServedAsAccused} from './own.store.ts'
 import {ownCasesPath} from './own.ts'
 
 /**
@@ -8,6 +8,6 @@ import {ownCasesPath} from './own.ts'
  * others may see the screen.
  */
 export async function ownCaseTasks({db}: Deps, {actor}: Caller): Promise<Task[]> {
-  if (actor.officialId === null || !(await hasServedCase(db, actor))) return []
+  if (actor.officialId === null || !(await wasServedAsAccused(db, actor))) return []
   return [{label: {key: 'dockets.own.title'}, href: ownCasesPath, tone: 'neutral', icon: 'mail'}]
 }

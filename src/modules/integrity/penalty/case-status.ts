@@ -17,7 +17,7 @@ import {
   findLastStep,
   listApplicableSteps,
   listCurrentSteps,
-  listStepsAcrossRestarts,
+  listStepsIncludingEarlierProceedings,
   type ProceedingsView,
 } from '../docket/state.ts'
 
@@ -37,7 +37,7 @@ export const isCaseTerminated = (whose: ProceedingsView): boolean =>
 
 /** The penalty that is in force. */
 export function findPenaltyInForce(whose: ProceedingsView): DocketStep<'penalty-ordered'> | undefined {
-  const step = listStepsAcrossRestarts(whose, 'penalty-ordered', 'penalty-cancelled').at(-1)
+  const step = listStepsIncludingEarlierProceedings(whose, 'penalty-ordered', 'penalty-cancelled').at(-1)
   return step?.kind === 'penalty-ordered' ? step : undefined
 }
 
@@ -51,7 +51,9 @@ export const endsSuspension = (step: DocketStep): boolean => step.kind !== 'grou
 
 /** Finds the suspension order in force against the accused. Any decision of the case ends the suspension. */
 export function findSuspensionInForce(whose: ProceedingsView): DocketStep<'suspended'> | undefined {
-  const step = listStepsAcrossRestarts(whose, 'suspended', ...suspensionEndingKinds).findLast(endsSuspension)
+  const step = listStepsIncludingEarlierProceedings(whose, 'suspended', ...suspensionEndingKinds).findLast(
+    endsSuspension,
+  )
   return step?.kind === 'suspended' ? step : undefined
 }
 
@@ -136,9 +138,9 @@ export function findOrderAwaitingPayerNotice(whose: ProceedingsView): DocketStep
   // If a higher body has ruled that the penalty must be changed or cancelled, wait for the governor's new order before
   // notifying the office that pays the salary.
   if (findStepRequiredByRuling(whose)?.startsWith('penalty')) return undefined
-  const orders = listStepsAcrossRestarts(whose, 'penalty-ordered', 'penalty-cancelled').slice(-2)
+  const orders = listStepsIncludingEarlierProceedings(whose, 'penalty-ordered', 'penalty-cancelled').slice(-2)
   const touchesPay = orders.some((step) => step.kind === 'penalty-ordered' && step.details.cutAMonth)
-  return touchesPay && isLaterStep(orders.at(-1), listStepsAcrossRestarts(whose, 'payer-told').at(-1))
+  return touchesPay && isLaterStep(orders.at(-1), listStepsIncludingEarlierProceedings(whose, 'payer-told').at(-1))
     ? orders.at(-1)
     : undefined
 }

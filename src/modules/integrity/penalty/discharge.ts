@@ -9,7 +9,7 @@ import {
 import {deriveProceedingsState, findLastStep, isUndecidedCase} from '../docket/state.ts'
 import {findResolvedPenalty, summariseResolutionForSigner, validateRecordedResolution} from '../resolution/resolved.ts'
 import * as ask from '../step/ask.ts'
-import {type DocketSnapshot, defineStepKind, markStepAsNextIf, markStepAsOptionalIf} from '../step/step.ts'
+import {type DocketSnapshot, defineStepKind, markStepAsOptionalIf, markStepAsRequiredIf} from '../step/step.ts'
 import {buildStepDocumentBody} from '../step/step-wording.ts'
 import {findSuspensionInForce, isExemptAfterLeaving, isReadyForPenaltyDecision} from './case-status.ts'
 import * as filing from './filing.ts'
@@ -51,7 +51,7 @@ export const dischargedStep = defineStepKind({
     // The time limit for punishment can expire at any stage of an undecided case.
     return first === 'lapsed'
       ? markStepAsOptionalIf(isUndecidedCase(deriveProceedingsState(now)))
-      : markStepAsNextIf(first && isReadyForPenaltyDecision(now))
+      : markStepAsRequiredIf(first && isReadyForPenaltyDecision(now))
   },
   letter: 'optional',
   isOrder: true,

@@ -19,7 +19,7 @@ import type {PersonnelFileEffect} from '../docket/details.ts'
 import {docketSteps} from '../docket/docket.store.ts'
 import {docketStepSubject} from '../docket/docket.ts'
 import type {DocketStep} from '../docket/dossier.ts'
-import {listStepsAcrossRestarts} from '../docket/state.ts'
+import {listStepsIncludingEarlierProceedings} from '../docket/state.ts'
 import * as ask from '../step/ask.ts'
 import {formatDocketDocumentDate} from '../step/paper.ts'
 import type {DocketSnapshot, DocketStepContext, StepDraft} from '../step/step.ts'
@@ -40,7 +40,7 @@ const isSuspendedOrDismissed = (now: DocketSnapshot): boolean =>
  */
 export function getStatusAfterSuspensionOrDismissal(now: DocketSnapshot): PersonnelFileEffect['becomes'] {
   if (!isSuspendedOrDismissed(now)) return null
-  return findAccusedLeavingDate(now) !== null || listStepsAcrossRestarts(now, 'accused-died').length > 0
+  return findAccusedLeavingDate(now) !== null || listStepsIncludingEarlierProceedings(now, 'accused-died').length > 0
     ? 'out'
     : 'back'
 }
@@ -60,7 +60,7 @@ function buildDisciplineInput(
   const officialId = who?.officialId
   if (!officialId || !effect) return null
   const {becomes, from, positionNumber = null, salaryBy = 0} = effect
-  const earlier = listStepsAcrossRestarts(now, 'suspended', 'penalty-ordered').flatMap(
+  const earlier = listStepsIncludingEarlierProceedings(now, 'suspended', 'penalty-ordered').flatMap(
     ({details}) => details.orderId ?? [],
   )
   const effectiveOn = from === 'month' ? toFirstDayOfMonth(orderedOn) : (from ?? orderedOn)
@@ -125,7 +125,7 @@ export async function addReturnToWorkFlag(
 }
 
 export const buildEffectiveDateQuestion = (label: string, day?: Day) =>
-  ask.optionalDay({
+  ask.optionalDateQuestion({
     label,
     help: `penalty.${day ? 'noGapHelp' : 'effectiveOnHelp'}`,
     first: day ? formatDay(day, 'th', 'numeric') : '',
@@ -163,7 +163,8 @@ export function buildSanctionEndEffect(
 ): Promise<PersonnelFileEffect> {
   const becomes = getStatusAfterSuspensionOrDismissal(at)
   const salaryBy = getMonthlySalaryReduction(at)
-  const ended = becomes === 'out' ? listStepsAcrossRestarts(at, 'accused-left', 'accused-died')[0]?.onDay : undefined
+  const ended =
+    becomes === 'out' ? listStepsIncludingEarlierProceedings(at, 'accused-left', 'accused-died')[0]?.onDay : undefined
   const order = findPenaltyInForce(at)
   const reducedOn = order && salaryBy > 0 ? toFirstDayOfMonth(order.details.since ?? order.onDay) : null
   const since = (becomes === 'back' ? findDismissalDate(at) : null) ?? reducedOn

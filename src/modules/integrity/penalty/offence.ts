@@ -8,7 +8,7 @@ import type {DocketStepContext} from '../step/step.ts'
 const seriousSection = '85'
 
 /** The section of the anti-corruption act on unusual wealth (NC-05). */
-export const unusualWealthSection = '122'
+export const unusualWealthLawSection = '122'
 
 /**
  * Extracts each cited section with its clause from a text. For example, 'มาตรา ๘๒(๒) และ (๓)' gives `82 (2)` and `82

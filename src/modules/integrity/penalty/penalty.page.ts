@@ -3,7 +3,7 @@
 import {listAbsenteesWithoutCase, officialPath} from '#modules/personnel'
 import {newStepPath} from '../docket/docket.ts'
 import type {DocketSection} from '../docket/section.ts'
-import {listStepsAcrossRestarts} from '../docket/state.ts'
+import {listStepsIncludingEarlierProceedings} from '../docket/state.ts'
 import {findSuspensionInForce} from './case-status.ts'
 import {mustEndSuspension} from './suspension.ts'
 
@@ -13,7 +13,8 @@ export const personnelFileNoticesSection: DocketSection = async ({deps, opened, 
   // For a case about absence from work, suggest noting the case in the personnel file only after a document has been
   // served on the accused. The accused could otherwise learn of the case early by reading their own file.
   const served = opened.accused.flatMap((who) =>
-    category === 'absence' && listStepsAcrossRestarts({...opened, who}, 'order-served', 'charge-served').length > 0
+    category === 'absence' &&
+    listStepsIncludingEarlierProceedings({...opened, who}, 'order-served', 'charge-served').length > 0
       ? (who.officialId ?? [])
       : [],
   )

@@ -29,7 +29,7 @@ function formatAppealRights(at: DocketStepContext, ruling: BindingRuling | undef
 }
 
 /** Returns the section of the Act that authorises the penalty order. */
-export const getAuthorisingSection = (at: DocketStepContext, serious: boolean, isRuled: boolean): string =>
+export const getAuthorisingLawSection = (at: DocketStepContext, serious: boolean, isRuled: boolean): string =>
   isRuled
     ? 'มาตรา 105'
     : determineProceedingsBasis(at) === 'nacc-unusual-wealth'
@@ -99,7 +99,7 @@ export async function buildPenaltyDocument(
         ข้อเท็จจริง: say.buildParagraphBlocks(text),
         ฐานความผิด: `${say.offenceText(details)} แห่ง${wealth ? antiCorruptionAct : civilServiceAct}`,
         เหตุลดหย่อน: leniency ? `โดย${leniency === 'slight' ? 'เป็นความผิดเล็กน้อย' : 'มีเหตุอันควรลดหย่อน'}` : '',
-        การอ้างอำนาจ: say.formatAuthorityClause(getAuthorisingSection(at, serious, ruling !== undefined), grounds),
+        การอ้างอำนาจ: say.formatAuthorityClause(getAuthorisingLawSection(at, serious, ruling !== undefined), grounds),
         ข้อสั่งการ: `${cancels}${formatPenaltyClause(at, penalty, particulars.filter(Boolean).join(' '))}`,
         ผลต่อการรับราชการ:
           (serious

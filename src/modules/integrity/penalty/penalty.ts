@@ -14,7 +14,7 @@ import {
   isSeriousOffence,
 } from '../branch/basis.ts'
 import type {DocketStepDetails, PersonnelFileEffect} from '../docket/details.ts'
-import {findLastStep, listStepsAcrossRestarts} from '../docket/state.ts'
+import {findLastStep, listStepsIncludingEarlierProceedings} from '../docket/state.ts'
 import {loadDisciplineLaw} from '../law.ts'
 import {findResolvedPenalty, validateRateAgainstResolution, validateRecordedResolution} from '../resolution/resolved.ts'
 import * as ask from '../step/ask.ts'
@@ -32,8 +32,8 @@ import {
 } from './case-status.ts'
 import * as filing from './filing.ts'
 import {loadPenaltyParameters} from './numbers.ts'
-import {loadOffenceSections, parseCitedSections, unusualWealthSection, validateOffenceSection} from './offence.ts'
-import {buildPenaltyDocument, getAuthorisingSection} from './penalty.paper.ts'
+import {loadOffenceSections, parseCitedSections, unusualWealthLawSection, validateOffenceSection} from './offence.ts'
+import {buildPenaltyDocument, getAuthorisingLawSection} from './penalty.paper.ts'
 import {formatPayEffect, formatPenaltyTerms, formatSalaryCutAmount, offenceText, penaltyText} from './wording.ts'
 
 /**
@@ -67,7 +67,7 @@ export async function findPenaltyDeadlineAfterLeaving(at: DocketStepContext): Pr
   const left = findAccusedLeavingDate(at)
   if (left === null || findAntiCorruptionFinding(at)) return null
   const {dueOn} = await loadDisciplineLaw(at)
-  const quashed = listStepsAcrossRestarts(at, 'appeal-decided').findLast(
+  const quashed = listStepsIncludingEarlierProceedings(at, 'appeal-decided').findLast(
     ({details}) => details.outcome === 'quashed-procedure',
   )
   return quashed && left <= quashed.onDay
@@ -76,7 +76,7 @@ export async function findPenaltyDeadlineAfterLeaving(at: DocketStepContext): Pr
 }
 
 function suggestOffenceSection(now: DocketSnapshot, serious: boolean): string {
-  if (determineProceedingsBasis(now) === 'nacc-unusual-wealth') return unusualWealthSection
+  if (determineProceedingsBasis(now) === 'nacc-unusual-wealth') return unusualWealthLawSection
   const others = [findPenaltyInForce(now), findLastStep(now, 'charged'), findAntiCorruptionFinding(now)].map(
     (step) => step?.details.section,
   )
@@ -92,9 +92,9 @@ async function validatePenaltySection(
   {section, serious}: DocketStepDetails['penalty-ordered'],
 ): Promise<Problem[]> {
   if (serious && determineProceedingsBasis(at) === 'nacc-unusual-wealth')
-    return parseCitedSections(section)[0] === unusualWealthSection
+    return parseCitedSections(section)[0] === unusualWealthLawSection
       ? []
-      : [buildPenaltyFieldError('section', 'wealthSection', {section: unusualWealthSection})]
+      : [buildPenaltyFieldError('section', 'wealthSection', {section: unusualWealthLawSection})]
   const message = validateOffenceSection(section, serious, await loadOffenceSections(at, serious))
   return message ? [{field: 'section', message}] : []
 }
@@ -319,12 +319,14 @@ export const penaltyOrderedStep = defineStepKind({
   revert: filing.revertRegisteredOrder,
   async done(tx, at, step) {
     const {details} = step
-    const replaced = listStepsAcrossRestarts(at, 'penalty-ordered').find(({id}) => id === details.replacesStepId)
+    const replaced = listStepsIncludingEarlierProceedings(at, 'penalty-ordered').find(
+      ({id}) => id === details.replacesStepId,
+    )
     const orderId = await filing.registerDisciplinaryOrder(tx, at, step, {
       ...toDisciplinaryOrder(details),
       effect: await filing.calculateSignedPenaltyEffect(at, step),
       subject: `ลงโทษ${penaltyText(details)}`,
-      cites: `${getAuthorisingSection(at, details.serious, findLastBindingRuling(at) !== undefined)} แห่ง${civilServiceAct} เพราะกระทำ${offenceText(details)}`,
+      cites: `${getAuthorisingLawSection(at, details.serious, findLastBindingRuling(at) !== undefined)} แห่ง${civilServiceAct} เพราะกระทำ${offenceText(details)}`,
       cancels: replaced?.details.orderId ?? null,
       note: {
         penalty: details.penalty,

@@ -1,12 +1,12 @@
 // The docket steps that notify the punished official and the paying office of a penalty.
 
 import {findPayingOffice} from '#modules/personnel'
-import {deriveProceedingsState, listStepsAcrossRestarts} from '../docket/state.ts'
+import {deriveProceedingsState, listStepsIncludingEarlierProceedings} from '../docket/state.ts'
 import * as ask from '../step/ask.ts'
 import {loadLetterSignatureBlock} from '../step/letter-signers.ts'
 import {buildStepLabelledValuesBlock, formatDocketDocumentDate, signerNamePlaceholder, thai} from '../step/paper.ts'
-import {buildServiceDetails, buildServiceQuestions, buildServiceSummary} from '../step/serving.ts'
-import {defineStepKind, markStepAsNextIf} from '../step/step.ts'
+import {appendDeemedServiceDate, buildDocumentDeliveryQuestions, buildDocumentServiceDetails} from '../step/serving.ts'
+import {defineStepKind, markStepAsRequiredIf} from '../step/step.ts'
 import {buildStepDocumentBody} from '../step/step-wording.ts'
 import {
   findOrderAwaitingPayerNotice,
@@ -26,7 +26,7 @@ export const penaltyServedStep = defineStepKind({
   about: 'accused',
   by: 'edit',
   when: (now) =>
-    markStepAsNextIf(
+    markStepAsRequiredIf(
       findPenaltyInForce(now) &&
         !findPenaltyServedStep(now) &&
         !findStepRequiredByRuling(now) &&
@@ -35,9 +35,9 @@ export const penaltyServedStep = defineStepKind({
   earliest: (now) => findPenaltyInForce(now)?.onDay,
   files: 'optional',
   own: ['onDay', 'files'],
-  asks: buildServiceQuestions,
-  details: (_at, input, refuse) => buildServiceDetails('order', input, refuse),
-  says: buildServiceSummary,
+  asks: buildDocumentDeliveryQuestions,
+  details: (_at, input, refuse) => buildDocumentServiceDetails('order', input, refuse),
+  says: appendDeemedServiceDate,
   paper(at, {details: {way, knownOn}, onDay}, {witness, posted}) {
     const order = findPenaltyInForce(at)
     const signers = [
@@ -83,7 +83,11 @@ export const payerNotifiedStep = defineStepKind({
   },
   details: (_at, {to}) => ({to}),
   async paper(at, {details: {to}}) {
-    const [order, earlier] = listStepsAcrossRestarts(at, 'penalty-ordered', 'penalty-cancelled').toReversed()
+    const [order, earlier] = listStepsIncludingEarlierProceedings(
+      at,
+      'penalty-ordered',
+      'penalty-cancelled',
+    ).toReversed()
     const pay = order?.kind === 'penalty-ordered' && say.formatPayEffect(order.details, order.onDay)
     const ended = earlier?.kind === 'penalty-ordered' && earlier.details.cutAMonth ? earlier : null
     return {

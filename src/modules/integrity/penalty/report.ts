@@ -9,7 +9,7 @@ import {deriveProceedingsState, findLastStep} from '../docket/state.ts'
 import {findReportingAuthority} from '../power/power.ts'
 import * as ask from '../step/ask.ts'
 import {buildAccusationQuestion, buildStepLabelledValuesBlock, describeAccusation, thai} from '../step/paper.ts'
-import {type DocketSnapshot, defineStepKind, markStepAsNextIf} from '../step/step.ts'
+import {type DocketSnapshot, defineStepKind, markStepAsRequiredIf} from '../step/step.ts'
 import {buildStepDocumentBody} from '../step/step-wording.ts'
 import {
   findCaseDecision,
@@ -45,7 +45,7 @@ export const decisionReportedStep = defineStepKind({
   kind: 'reported-up',
   signed: true,
   when: (now) =>
-    markStepAsNextIf(
+    markStepAsRequiredIf(
       findCaseDecision(now) &&
         !findDecisionReport(now) &&
         !isCaseTerminated(now) &&

@@ -5,7 +5,7 @@ import {findAccusedLeavingDate, isSeriousOffence} from '../branch/basis.ts'
 import {
   deriveProceedingsState,
   isUndecidedCase,
-  listStepsAcrossRestarts,
+  listStepsIncludingEarlierProceedings,
   type ProceedingsView,
 } from '../docket/state.ts'
 import * as ask from '../step/ask.ts'
@@ -103,7 +103,7 @@ export const suspendedStep = defineStepKind({
  * passes to another disciplinary authority.
  */
 export function mustEndSuspension(now: ProceedingsView): boolean {
-  const review = listStepsAcrossRestarts(now, 'suspension-reviewed').at(-1)
+  const review = listStepsIncludingEarlierProceedings(now, 'suspension-reviewed').at(-1)
   if (review?.details.stillNeeded === false && isLaterStep(review, findSuspensionInForce(now))) return true
   return (
     findAccusedLeavingDate(now) !== null ||

@@ -6,7 +6,7 @@ import {addMonths, type Day, formatBaht, formatMonth} from '#thai'
 import {civilServiceAct} from '../acts.ts'
 import {determineProceedingsBasis, findAntiCorruptionFinding} from '../branch/basis.ts'
 import type {DocketStepDetails} from '../docket/details.ts'
-import {findLastStep, listStepsAcrossRestarts} from '../docket/state.ts'
+import {findLastStep, listStepsIncludingEarlierProceedings} from '../docket/state.ts'
 import {formatNameWithPost, thai} from '../step/paper.ts'
 import type {DocketSnapshot} from '../step/step.ts'
 import {type BindingRuling, isSeriousPenalty} from './case-status.ts'
@@ -58,7 +58,8 @@ export const offenceText = ({serious, section}: Pick<PenaltyDetails, 'serious' |
   `ความผิดวินัย${serious ? 'อย่างร้ายแรง' : 'อย่างไม่ร้ายแรง'} ตามมาตรา ${section}`
 
 export function formatRulingCitation(now: DocketSnapshot, {by, step}: BindingRuling): string {
-  const superior = listStepsAcrossRestarts(now, 'reported-up').at(-1)?.details.to ?? 'ministry-subcommittee'
+  const superior =
+    listStepsIncludingEarlierProceedings(now, 'reported-up').at(-1)?.details.to ?? 'ministry-subcommittee'
   const whose = {
     superior: `มติ ${thai(`penalty.superior.${superior}`)}`,
     commission: 'คำวินิจฉัยของ ก.พ.ค.',

@@ -7,7 +7,12 @@ import {levelsByPositionType, type OfficialPositionSummary, personnelTypes, posi
 import type {AccusedPosition} from '../docket/details.ts'
 import {accusedRows} from '../docket/docket.store.ts'
 import {isFinalDocketState} from '../docket/docket.ts'
-import {deriveProceedingsState, isAwaitingScreening, isUndecidedCase, listStepsAcrossRestarts} from '../docket/state.ts'
+import {
+  deriveProceedingsState,
+  isAwaitingScreening,
+  isUndecidedCase,
+  listStepsIncludingEarlierProceedings,
+} from '../docket/state.ts'
 import type {AccusedTable} from '../docket/tables.ts'
 import * as ask from '../step/ask.ts'
 import {thai} from '../step/paper.ts'
@@ -72,7 +77,7 @@ export function parseAccusedPositionInput(
  */
 export async function syncAccusedPost(tx: Tx, at: DocketStepContext, before?: AccusedPosition): Promise<void> {
   const {docket, who} = at
-  const post = listStepsAcrossRestarts(at, 'post-stated', 'accused-moved').at(-1)?.details.post ?? before
+  const post = listStepsIncludingEarlierProceedings(at, 'post-stated', 'accused-moved').at(-1)?.details.post ?? before
   if (who && post && hasChangedFields(who, post))
     await accusedRows.change(tx, who, post, 'post-stated', {unitId: docket.unitId})
 }
@@ -85,7 +90,7 @@ export function validateGovernorAuthority(who: AccusedTable | null, field: strin
   return [{field, message: {key, values: {name: who.name, commander: formatDisciplinaryAuthority(who, thai)}}}]
 }
 
-export const postStatedStep = defineStepKind({
+export const recordAccusedPositionStep = defineStepKind({
   kind: 'post-stated',
   area: 'power',
   about: 'accused',

@@ -5,7 +5,12 @@ import {callout, fact} from '#web'
 import {isFinalDocketState, newStepPath} from '../docket/docket.ts'
 import type {AuthorisedDossier} from '../docket/lock.ts'
 import type {DocketSection} from '../docket/section.ts'
-import {deriveProceedingsState, isAwaitingScreening, isUndecidedCase, listStepsAcrossRestarts} from '../docket/state.ts'
+import {
+  deriveProceedingsState,
+  isAwaitingScreening,
+  isUndecidedCase,
+  listStepsIncludingEarlierProceedings,
+} from '../docket/state.ts'
 import type {AccusedTable} from '../docket/tables.ts'
 import {findGovernorSubstitute, formatDisciplinaryAuthority, governorSuperiorTitle} from './commander.ts'
 import {findDisciplinaryAuthority, findJointInquiryAuthority, findReportingAuthority} from './power.ts'
@@ -49,7 +54,7 @@ function jointFacts(opened: AuthorisedDossier, t: Translate) {
 function sharedFacts(opened: AuthorisedDossier, t: Translate) {
   const superior = findReportingAuthority(
     opened,
-    listStepsAcrossRestarts({...opened, who: null}, 'resolved').at(-1)?.details.by,
+    listStepsIncludingEarlierProceedings({...opened, who: null}, 'resolved').at(-1)?.details.by,
   )
   const reported = fact(t('power.reported'), t(`power.superior.${superior ?? 'unknown'}`), {
     note: t('power.reportedBy'),

@@ -9,7 +9,12 @@ import {addComplainant, quarantineComplainantUploads} from '../complainant/compl
 import {findDocketIdByLetterHash} from '../complainant/complainant.store.ts'
 import type {ComplainantTable} from '../complainant/complainant.ts'
 import {decryptComplainantIdentity, redactComplainant} from '../complainant/complainant.ts'
-import {buildDocketTexts, type ComplaintInput, hashComplaint, readComplainantIdentity} from '../complaint/letter.ts'
+import {
+  buildRedactedDocketTextColumns,
+  type ComplaintInput,
+  hashComplaint,
+  readComplainantIdentity,
+} from '../complaint/letter.ts'
 import {mentionsPosition} from '../docket/concern.ts'
 import {createDocket} from '../docket/docket.actions.ts'
 import {docketById} from '../docket/docket.store.ts'
@@ -34,7 +39,12 @@ export async function submitPublicComplaint(
   if (unitId === null) throw notFound()
   const {named, wantsSecrecy} = letter
   const earlier = await findDocketIdByLetterHash(tx.db, letterHash)
-  const entry = {...buildDocketTexts(letter), unitId, channel: 'web', anonymous: Number(identity === null)} as const
+  const entry = {
+    ...buildRedactedDocketTextColumns(letter),
+    unitId,
+    channel: 'web',
+    anonymous: Number(identity === null),
+  } as const
   const {docket} = earlier
     ? await lockDocket(tx, earlier)
     : await createDocket(tx, {...entry, receivedOn: await currentReceiptDate(tx.db, clock)}, {named})
@@ -62,7 +72,7 @@ type Addition = {words?: string; named?: readonly CaseManagerRole[]; files?: rea
  * a merger can be undone.
  * @throws Refusal conflict if the case has ended.
  */
-export async function addToComplaint(tx: Tx, deps: Deps, sender: ComplainantTable, addition: Addition) {
+export async function appendComplainantTextAndFiles(tx: Tx, deps: Deps, sender: ComplainantTable, addition: Addition) {
   const {words: text, named = [], files = []} = addition
   const {id} = (await loadDocketMergeChain(tx.db, sender.docketId)).at(-1) as DocketTable
   const dossier = await lockDocket(tx, id)

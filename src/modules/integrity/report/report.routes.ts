@@ -23,10 +23,10 @@ import {maxComplaintLength, publicComplaintFields, validateAnonymityChoice} from
 import {loadDossiers} from '../docket/docket.store.ts'
 import {isFinalDocketState} from '../docket/docket.ts'
 import {findNoCaseManagerWarning, hasActiveCaseManager} from '../docket/readers.store.ts'
-import {listStepsAcrossRestarts} from '../docket/state.ts'
+import {listStepsIncludingEarlierProceedings} from '../docket/state.ts'
 import type {DocketTable} from '../docket/tables.ts'
 import {listMergedDocketIds} from '../screening/joined.store.ts'
-import {addToComplaint, loadDocketMergeChain, submitPublicComplaint} from './report.actions.ts'
+import {appendComplainantTextAndFiles, loadDocketMergeChain, submitPublicComplaint} from './report.actions.ts'
 import {complaintPortal} from './report.portal.ts'
 
 /**
@@ -67,7 +67,7 @@ async function listComplainantNotices(
   const people = writers.map((row) => decryptComplainantIdentity(keys, row))
   return dossiers.flatMap((dossier, at) => {
     const joinedAt = dossiers[at - 1]?.steps.findLast(({kind}) => kind === 'joined')?.id ?? ''
-    return listStepsAcrossRestarts({...dossier, who: null}, 'told')
+    return listStepsIncludingEarlierProceedings({...dossier, who: null}, 'told')
       .filter(({id, details}) => id > sender.id && (at === 0 || (details.what === 'result' && id > joinedAt)))
       .map(({onDay, details, words: text}) => ({
         onDay,
@@ -149,12 +149,15 @@ export function publicComplaintRoutes(router: Routes, deps: Deps): void {
     forms: {
       words({state}, sender) {
         const addition = parseFields(additionFields, state.body)
-        return {keep: (tx) => addToComplaint(tx, deps, sender, addition), flash: {key: 'door.said.words'}}
+        return {
+          keep: (tx) => appendComplainantTextAndFiles(tx, deps, sender, addition),
+          flash: {key: 'door.said.words'},
+        }
       },
     },
     files({state}, sender, sent) {
       const {files, flash} = prepareSecretSenderFiles(state.body, sent)
-      return {keep: (tx) => addToComplaint(tx, deps, sender, {files}), flash}
+      return {keep: (tx) => appendComplainantTextAndFiles(tx, deps, sender, {files}), flash}
     },
   })
 }

@@ -4,7 +4,7 @@
 
 import type {Reader} from '#core'
 import {notFound} from '#lib'
-import {listMatterRecipients, listOfferedMatters, type OfferedMatter} from '#modules/committee'
+import {listMatterRecipients, listOfferedMatters, type MatterProposedForAgenda} from '#modules/committee'
 import type {Day} from '#thai'
 import {docketStepSubject} from '../docket/docket.ts'
 import type {Dossier} from '../docket/dossier.ts'
@@ -32,7 +32,7 @@ export async function findUnconfirmedAccounts(db: Reader, dossier: Dossier, acco
 export async function listMembersAwaitingConfirmation(
   of: {db: Reader; today: Day},
   dossier: Dossier,
-  matter: OfferedMatter,
+  matter: MatterProposedForAgenda,
 ) {
   const people = getSubcommitteeAnswer(matter) ? [] : await listMatterRecipients(of, matter)
   const ids = people.flatMap((person) => (isBarredFromDocket(dossier, person) ? [] : (person.accountId ?? [])))

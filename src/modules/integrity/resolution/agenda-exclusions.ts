@@ -1,10 +1,10 @@
 // An exclusion from a docket also denies access to the docket's proposed agenda items, agenda items and resolutions. It
 // applies immediately, regardless of what the meeting recorded.
-import {type ActorLinks, type DefineAbilities, hasRole, type LoadActorLinks} from '#core'
+import {type ActorAccessListLoader, type ActorLinks, type DefineAbilities, hasRole} from '#core'
 import {listExcludedAgendaItems} from './resolution.store.ts'
 
 declare module '#core' {
-  interface ActorLinkLists {
+  interface ActorLinkedRecordIds {
     'integrity.barred-offers': string[]
     'integrity.barred-items': string[]
   }
@@ -13,7 +13,7 @@ declare module '#core' {
 const barredOffers = 'integrity.barred-offers'
 const barredItems = 'integrity.barred-items'
 
-export const loadAgendaExclusions: LoadActorLinks = async (db, actor): Promise<ActorLinks> => {
+export const loadAgendaExclusions: ActorAccessListLoader = async (db, actor): Promise<ActorLinks> => {
   if (!actor.token && !hasRole(actor, 'committee-member', 'committee-secretary')) return {}
   const rows = await listExcludedAgendaItems(db, actor)
   return {[barredOffers]: rows.map(({offerId}) => offerId), [barredItems]: rows.flatMap(({itemId}) => itemId ?? [])}

@@ -1,5 +1,5 @@
 import type {Ability, Reader} from '#core'
-import {notBarredCondition} from '../docket/access.store.ts'
+import {notBarredFromDocketCondition} from '../docket/access.store.ts'
 
 /**
  * Finds the docket of a step, unless the user is excluded from it. The caller must already have checked that the user
@@ -12,7 +12,7 @@ export const findDocketUnlessExcluded = (db: Reader, ability: Ability, stepId: s
     .selectAll('docket')
     .where('docketStep.id', '=', stepId)
     .where('docket.destroyedOn', 'is', null)
-    .where(notBarredCondition(ability))
+    .where(notBarredFromDocketCondition(ability))
     .executeTakeFirst()
 
 /**

@@ -4,14 +4,14 @@
 import type {Deps, Tx} from '#core'
 import {
   addMatterParties,
+  type CommitteePersonWithCaseAccess,
   listMatterRecipients,
   listOfferedMatters,
-  type MatterRecipient,
-  type OfferedMatter,
+  type MatterProposedForAgenda,
   withdrawOfferedMatter,
 } from '#modules/committee'
 import {invalidateAllAbilities} from '#services/accounts'
-import {docketBars, docketSteps} from '../docket/docket.store.ts'
+import {docketBarredPeople, docketSteps} from '../docket/docket.store.ts'
 import {docketStepSubject} from '../docket/docket.ts'
 import type {DocketStep, Dossier} from '../docket/dossier.ts'
 import {
@@ -19,20 +19,21 @@ import {
   isBarredFromDocket,
   isBlockedByDocketBar,
   isSameDocketPerson,
-  loadBarReasons,
+  loadDocketExclusionReasons,
   refreshDocketAccess,
 } from '../docket/guard.ts'
 import {lockDocket} from '../docket/lock.ts'
-import {deriveProceedingsState, findLastStep, listStepsAcrossRestarts} from '../docket/state.ts'
+import {deriveProceedingsState, findLastStep, listStepsIncludingEarlierProceedings} from '../docket/state.ts'
 import type {DocketBarTable} from '../docket/tables.ts'
 import {buildStepContext, writeStep} from '../step/step-write.ts'
 import {findCommitteeAnswerStep, getSubcommitteeAnswer} from './resolution.ts'
 
 export async function syncResolutions(tx: Tx, deps: Deps, ids: readonly string[]): Promise<void> {
   for (const id of ids) {
-    const sent = listStepsAcrossRestarts({...(await lockDocket(tx, id)), who: null}, 'sent-to-committee')
+    const sent = listStepsIncludingEarlierProceedings({...(await lockDocket(tx, id)), who: null}, 'sent-to-committee')
     for (const step of sent) {
-      const matter = async () => (await listOfferedMatters(tx.db, docketStepSubject, [step.id]))[0] as OfferedMatter
+      const matter = async () =>
+        (await listOfferedMatters(tx.db, docketStepSubject, [step.id]))[0] as MatterProposedForAgenda
       if (!(await matter())) continue
       await withdrawObsoleteMatter(tx, step, await matter())
       await recordCommitteeAnswer(tx, deps, step, await matter())
@@ -53,7 +54,7 @@ async function lockCaseOfStep(tx: Tx, {docketId, accusedId}: DocketStep) {
  * Withdraws a disciplinary case from the sub-commission's agenda if no decision is needed any more. That is so if the
  * accused died or was entered in error, or if an already withdrawn item was carried over to a later meeting.
  */
-async function withdrawObsoleteMatter(tx: Tx, sent: DocketStep, matter: OfferedMatter): Promise<void> {
+async function withdrawObsoleteMatter(tx: Tx, sent: DocketStep, matter: MatterProposedForAgenda): Promise<void> {
   const whose = await lockCaseOfStep(tx, sent)
   const isAccused = whose.accused.some(({id}) => id === sent.accusedId)
   const waits =
@@ -67,7 +68,12 @@ async function withdrawObsoleteMatter(tx: Tx, sent: DocketStep, matter: OfferedM
  * Records the sub-commission's answer in the docket. If the resolution is corrected before the penalty order, the
  * officer must record guilt and penalty again; after the order, the correction is only noted.
  */
-async function recordCommitteeAnswer(tx: Tx, deps: Deps, sent: DocketStep, matter: OfferedMatter): Promise<void> {
+async function recordCommitteeAnswer(
+  tx: Tx,
+  deps: Deps,
+  sent: DocketStep,
+  matter: MatterProposedForAgenda,
+): Promise<void> {
   const whose = await lockCaseOfStep(tx, sent)
   const answer = getSubcommitteeAnswer(matter)
   const known = findCommitteeAnswerStep(whose, sent)
@@ -108,7 +114,7 @@ async function recordCommitteeAnswer(tx: Tx, deps: Deps, sent: DocketStep, matte
 async function excludePeople(
   tx: Tx,
   dossier: Dossier,
-  people: [MatterRecipient, DocketBarTable['why']][],
+  people: [CommitteePersonWithCaseAccess, DocketBarTable['why']][],
 ): Promise<void> {
   const fresh = people.filter(
     ([person], at) =>
@@ -124,18 +130,18 @@ async function excludePeople(
  * Excludes from the docket the members and secretaries who are involved in the case, and recuses them from its agenda
  * item.
  */
-async function excludeInvolvedMembers(tx: Tx, id: string, matter: OfferedMatter): Promise<void> {
+async function excludeInvolvedMembers(tx: Tx, id: string, matter: MatterProposedForAgenda): Promise<void> {
   const people = await listMatterRecipients(tx, matter)
   await liftRevokedRecusals(tx, await lockDocket(tx, id), people)
   const dossier = await lockDocket(tx, id)
-  const whys = await loadBarReasons(tx, dossier, people)
-  const concerned = people.flatMap((person, at): [MatterRecipient, DocketBarTable['why']][] =>
+  const whys = await loadDocketExclusionReasons(tx, dossier, people)
+  const concerned = people.flatMap((person, at): [CommitteePersonWithCaseAccess, DocketBarTable['why']][] =>
     whys[at] ? [[person, whys[at]]] : [],
   )
   await excludePeople(tx, dossier, concerned)
   // Do not recuse the accused's relatives here. The committee meeting code detects relatives itself, and records
   // kinship as the reason for their recusal.
-  const byKinship = await loadBarReasons(tx, {...dossier, bars: []}, people)
+  const byKinship = await loadDocketExclusionReasons(tx, {...dossier, bars: []}, people)
   const others = people.filter(
     ({out, back}, at) => whys[at] && out === null && (byKinship[at] !== 'kin' || back.length > 0),
   )
@@ -149,20 +155,22 @@ async function excludeInvolvedMembers(tx: Tx, id: string, matter: OfferedMatter)
 async function liftRevokedRecusals(
   tx: Tx,
   {bars: all, docket}: Dossier,
-  people: readonly MatterRecipient[],
+  people: readonly CommitteePersonWithCaseAccess[],
 ): Promise<void> {
   for (const bar of all.filter(({why, liftedReason}) => why === 'recused' && liftedReason === null))
     if (people.some((one) => isSameDocketPerson(one, bar) && one.out === null && one.back.includes(bar.recordedAt)))
-      await docketBars.change(tx, bar, {liftedReason: 'ที่ประชุมให้กลับเข้าร่วมพิจารณา'}, 'unbarred', {unitId: docket.unitId})
+      await docketBarredPeople.change(tx, bar, {liftedReason: 'ที่ประชุมให้กลับเข้าร่วมพิจารณา'}, 'unbarred', {
+        unitId: docket.unitId,
+      })
 }
 
 /**
  * Bars members who were recused at the meeting from the docket too, so that another role cannot give them access. A
  * member is skipped if the case manager has already lifted their bar.
  */
-async function excludeRecusedMembers(tx: Tx, id: string, matter: OfferedMatter): Promise<void> {
+async function excludeRecusedMembers(tx: Tx, id: string, matter: MatterProposedForAgenda): Promise<void> {
   const dossier = await lockDocket(tx, id)
-  const wasLetBack = (person: MatterRecipient) =>
+  const wasLetBack = (person: CommitteePersonWithCaseAccess) =>
     dossier.bars.some(
       (bar) =>
         isSameDocketPerson(bar, person) &&

@@ -6,7 +6,7 @@ import {
   findItemOfPendingMeeting,
   listMatterRecipients,
   listOfferedMatters,
-  type OfferedMatter,
+  type MatterProposedForAgenda,
 } from '#modules/committee'
 import type {Day} from '#thai'
 import type {PanelLoader} from '#web'
@@ -14,9 +14,9 @@ import {loadDossier} from '../docket/docket.store.ts'
 import {docketStepPath, docketStepSubject} from '../docket/docket.ts'
 import type {Dossier} from '../docket/dossier.ts'
 import {isBarredFromDocket} from '../docket/guard.ts'
-import {peopleFormPath} from '../docket/people/people.ts'
+import {docketPeopleFormPath} from '../docket/people/people.ts'
 import type {DocketSection} from '../docket/section.ts'
-import {listStepsAcrossRestarts} from '../docket/state.ts'
+import {listStepsIncludingEarlierProceedings} from '../docket/state.ts'
 import {findUnconfirmedAccounts, listMembersAwaitingConfirmation, memberAccountConfirmationForm} from './admission.ts'
 import {findDocketUnlessExcluded} from './item-file.store.ts'
 import {caseBundlePath, findCommitteeAnswerStep, getSubcommitteeAnswer} from './resolution.ts'
@@ -25,12 +25,12 @@ import {caseBundlePath, findCommitteeAnswerStep, getSubcommitteeAnswer} from './
 export const isProposalHiddenFromAllSecretaries = async (
   of: {db: Reader; today: Day},
   dossier: Dossier,
-  matter: OfferedMatter,
+  matter: MatterProposedForAgenda,
 ) =>
   matter.offer.state === 'waiting' &&
   (await listMatterRecipients(of, matter)).every((person) => !person.keeps || isBarredFromDocket(dossier, person))
 
-function getMatterStatus(matter: OfferedMatter): string {
+function getMatterStatus(matter: MatterProposedForAgenda): string {
   const item = matter.items.at(-1)
   const waiting = item?.state === 'deferred' ? 'deferred' : item?.meetingState === 'draft' ? 'placed' : 'called'
   return getSubcommitteeAnswer(matter)?.outcome ?? (item ? waiting : 'offered')
@@ -38,7 +38,7 @@ function getMatterStatus(matter: OfferedMatter): string {
 
 export const subcommitteeStatusSection: DocketSection = async ({deps: {db, clock}, caller, opened, t}) => {
   const sent = opened.accused.flatMap((who) => {
-    const step = listStepsAcrossRestarts({...opened, who}, 'sent-to-committee').at(-1)
+    const step = listStepsIncludingEarlierProceedings({...opened, who}, 'sent-to-committee').at(-1)
     return step?.details.to === 'province' ? [{who, step}] : []
   })
   const ids = sent.map(({step}) => step.id)
@@ -48,7 +48,7 @@ export const subcommitteeStatusSection: DocketSection = async ({deps: {db, clock
     const item = matter.items.at(-1)
     const matterStatus = getMatterStatus(matter)
     const whose = {...opened, who}
-    const isRead = listStepsAcrossRestarts(whose, 'resolved').some(
+    const isRead = listStepsIncludingEarlierProceedings(whose, 'resolved').some(
       ({details}) => details.resolutionId === item?.resolutionId,
     )
     const unattended = await isProposalHiddenFromAllSecretaries({db, today: clock.today()}, opened, matter)
@@ -68,7 +68,7 @@ export const subcommitteeStatusSection: DocketSection = async ({deps: {db, clock
       warning: warning && t(`verdict.${warning}`),
       admissions: waiting.map(({id, name}) => ({
         text: t('verdict.toAdmit', {name}),
-        href: opened.allowed.assign ? peopleFormPath(memberAccountConfirmationForm, opened.docket.id, id) : null,
+        href: opened.allowed.assign ? docketPeopleFormPath(memberAccountConfirmationForm, opened.docket.id, id) : null,
       })),
       place: unattended && opened.allowed.edit ? `${docketStepPath(opened.docket.id, step.id)}/placing` : null,
     })

@@ -2,10 +2,10 @@
 import {type Deps, type Reader, recordReadAccess} from '#core'
 import {conflict, notFound, orNotFound, pluckIds, readJson} from '#lib'
 import {
+  addToAgendaBypassingSecretary,
   findItemOfPendingMeeting,
   listOfferedMatters,
   listScheduledMeetings,
-  placeOfferWithoutSecretary,
 } from '#modules/committee'
 import {showIssuedDocument} from '#services/documents'
 import {fileById, listFileViewsByRecord, sendFile} from '#services/files'
@@ -15,7 +15,7 @@ import {dockets, listDocketStepRows, loadDossier} from '../docket/docket.store.t
 import {docketStepPath, docketStepSubject} from '../docket/docket.ts'
 import {docketForms} from '../docket/docket-form.ts'
 import type {Dossier, StepSummary} from '../docket/dossier.ts'
-import {loadBarReasons} from '../docket/guard.ts'
+import {loadDocketExclusionReasons} from '../docket/guard.ts'
 import {lockDocketForAction, requireDocket} from '../docket/lock.ts'
 import {formatNameWithPost, stepTemplate, translateStepSummary} from '../step/paper.ts'
 import {findUnconfirmedAccounts} from './admission.ts'
@@ -57,7 +57,7 @@ export function caseResolutionRoutes(router: Routes, deps: Deps): void {
     page: (_, t) => ({title: t('verdict.place'), lead: t('verdict.unattended'), verb: t('verdict.place')}),
     async run(tx, {docket}, {meetingId}, {param}) {
       const offer = await requireUnattendedOffer(tx, await lockDocketForAction(tx, docket.id, 'edit'), param('step'))
-      await placeOfferWithoutSecretary(tx, offer.id, meetingId)
+      await addToAgendaBypassingSecretary(tx, offer.id, meetingId)
     },
     flash: 'verdict.said.placed',
   })
@@ -102,7 +102,7 @@ async function loadCaseBundle(ctx: Ctx, deps: Deps) {
   const who = dossier.accused.find(({id}) => id === sent?.accusedId)
   // Check the user's involvement directly, because a family relationship entered a moment ago has not yet created an
   // exclusion.
-  const [why] = await loadBarReasons({db, today}, dossier, [caller.actor])
+  const [why] = await loadDocketExclusionReasons({db, today}, dossier, [caller.actor])
   const [unconfirmed] = await findUnconfirmedAccounts(db, dossier, [caller.actor.accountId ?? ''])
   if (!who || why || unconfirmed) throw notFound()
   const seen = (step?: string) => {

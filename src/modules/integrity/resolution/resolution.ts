@@ -1,10 +1,10 @@
 // A serious disciplinary case before a sub-commission (อ.ก.พ.; Civil Service Act 2551, s.97). The provincial
 // sub-commission decides the case as an agenda item.
 import {translator} from '#core'
-import {formatResolutionText, type OfferedMatter} from '#modules/committee'
+import {formatResolutionText, type MatterProposedForAgenda} from '#modules/committee'
 import type {DocketStepDetails} from '../docket/details.ts'
 import type {DocketStep} from '../docket/dossier.ts'
-import {findLastStep, listStepsAcrossRestarts, type ProceedingsView} from '../docket/state.ts'
+import {findLastStep, listStepsIncludingEarlierProceedings, type ProceedingsView} from '../docket/state.ts'
 
 export const subcommitteeKind = 'ocsc-subcommittee'
 
@@ -19,13 +19,17 @@ export const findCommitteeAnswerStep = (
   whose: ProceedingsView,
   sent: DocketStep,
 ): DocketStep<'committee-answered'> | undefined =>
-  listStepsAcrossRestarts(whose, 'committee-answered').findLast(({details}) => details.sentStepId === sent.id)
+  listStepsIncludingEarlierProceedings(whose, 'committee-answered').findLast(
+    ({details}) => details.sentStepId === sent.id,
+  )
 
 /**
  * Finds the provincial sub-commission's answer to the latest referral if the motion was carried, which lets the case
  * proceed.
  */
-export function findCarriedResolution(whose: ProceedingsView): DocketStep<'committee-answered'> | undefined {
+export function findPassedSubcommissionResolution(
+  whose: ProceedingsView,
+): DocketStep<'committee-answered'> | undefined {
   const sent = findLastStep(whose, 'sent-to-committee')
   const answer = sent && findCommitteeAnswerStep(whose, sent)
   return answer?.details.outcome === 'carried' ? answer : undefined
@@ -38,7 +42,7 @@ export type SubcommitteeAnswer = Pick<DocketStepDetails['committee-answered'], '
  * Returns the outcome of a matter in the sub-commission, or null while it is pending. A withdrawn matter stays
  * withdrawn, even if it is carried over to a later agenda.
  */
-export function getSubcommitteeAnswer({offer, items}: OfferedMatter): SubcommitteeAnswer | null {
+export function getSubcommitteeAnswer({offer, items}: MatterProposedForAgenda): SubcommitteeAnswer | null {
   const none = {resolutionId: null, letter: null, words: null, onDay: null}
   if (offer.state === 'refused') return {...none, outcome: 'refused', words: offer.refusal}
   if (offer.state === 'withdrawn' || items.some(({state}) => state === 'withdrawn'))
@@ -73,6 +77,6 @@ const caseBundleKinds: readonly DocketStep['kind'][] = [
 
 /** The steps that the committee reads about one accused. */
 export function listCaseBundleSteps(whose: ProceedingsView): DocketStep[] {
-  const ids = listStepsAcrossRestarts(whose, ...caseBundleKinds).map(({id}) => id)
+  const ids = listStepsIncludingEarlierProceedings(whose, ...caseBundleKinds).map(({id}) => id)
   return whose.steps.filter((step) => ids.includes(step.kind === 'amended' ? step.details.paperStepId : step.id))
 }

@@ -10,8 +10,8 @@ import {isSeriousPenalty} from '../penalty/case-status.ts'
 import {listDecisionCitations} from '../penalty/wording.ts'
 import * as ask from '../step/ask.ts'
 import {formatDocketDocumentDate, thai} from '../step/paper.ts'
-import {type DocketSnapshot, defineStepKind, markStepAsNextIf} from '../step/step.ts'
-import {findCarriedResolution, needsProvincialAgendaItem} from './resolution.ts'
+import {type DocketSnapshot, defineStepKind, markStepAsRequiredIf} from '../step/step.ts'
+import {findPassedSubcommissionResolution, needsProvincialAgendaItem} from './resolution.ts'
 
 /**
  * The penalties allowed for each finding of guilt, with null for no penalty. The penalty for a minor offence may be
@@ -30,19 +30,19 @@ export const resolutionRecordedStep = defineStepKind({
   by: 'edit',
   when(now) {
     const sent = findLastStep(now, 'sent-to-committee')
-    return markStepAsNextIf(
+    return markStepAsRequiredIf(
       deriveProceedingsState(now) === 'before-committee' &&
-        (!sent || !needsProvincialAgendaItem(sent) || findCarriedResolution(now)),
+        (!sent || !needsProvincialAgendaItem(sent) || findPassedSubcommissionResolution(now)),
     )
   },
   letter: 'required',
   words: 'optional',
   files: 'required',
   own: ['onDay', 'letter', 'words', 'files'],
-  takenFrom: findCarriedResolution,
+  takenFrom: findPassedSubcommissionResolution,
   earliest: (now) => findLastStep(now, 'sent-to-committee')?.onDay,
   asks(at) {
-    const answer = findCarriedResolution(at)
+    const answer = findPassedSubcommissionResolution(at)
     // The form submits the ID of the resolution text that it displayed, because the text may be corrected before the
     // form is submitted.
     const shown = answer && {
@@ -74,7 +74,7 @@ export const resolutionRecordedStep = defineStepKind({
     if (!penaltiesByGuilt[guilt].includes(penalty)) refuse('penalty', `verdict.problem.${guilt}`)
     else if (!open.includes(penalty)) refuse('penalty', 'form.choiceRequired')
     const by = findLastStep(at, 'sent-to-committee')?.details.to ?? 'province'
-    return {by, resolutionId: findCarriedResolution(at)?.details.resolutionId ?? null, guilt, penalty}
+    return {by, resolutionId: findPassedSubcommissionResolution(at)?.details.resolutionId ?? null, guilt, penalty}
   },
 })
 
@@ -98,7 +98,7 @@ export const committeeAnsweredStep = defineStepKind({
  * none, or if another อ.ก.พ. sent its resolution by letter.
  */
 function listResolvedPenalties(whose: ProceedingsView): (Penalty | null)[] {
-  const named = parsePenalties(findCarriedResolution(whose)?.words ?? '')
+  const named = parsePenalties(findPassedSubcommissionResolution(whose)?.words ?? '')
   return named.length === 0 ? [null, ...penalties] : named.map((each) => (each === noPenalty ? null : each))
 }
 
@@ -139,7 +139,7 @@ export function validateRateAgainstResolution(
   whose: ProceedingsView,
   details: DocketStepDetails['penalty-ordered'],
 ): Problem[] {
-  const resolved = parseHighestCutRate(findCarriedResolution(whose)?.words ?? '')
+  const resolved = parseHighestCutRate(findPassedSubcommissionResolution(whose)?.words ?? '')
   return (['cutPercent', 'cutMonths'] as const)
     .filter((field) => resolved[field] > 0 && (details[field] ?? 0) > resolved[field])
     .map((field) => ({field, message: {key: 'penalty.problem.aboveResolved', values: {resolved: resolved[field]}}}))
@@ -149,7 +149,7 @@ export function validateRateAgainstResolution(
 export function summariseResolutionForSigner(now: DocketSnapshot): {forSigner?: string} {
   const recorded = findLastStep(now, 'resolved')
   if (!recorded) return {}
-  const text = findCarriedResolution(now)?.words
+  const text = findPassedSubcommissionResolution(now)?.words
   const reading = `${thai(`verdict.guilt.${recorded.details.guilt}`)} ${findResolvedPenalty(now) ?? noPenalty}`
   const source = text
     ? `ถ้อยคำของมติไม่ได้ระบุโทษไว้ชัดเจนเพียงสถานเดียว เจ้าหน้าที่บันทึกว่า ${reading} โปรดตรวจสอบก่อนลงนาม`

@@ -2,7 +2,7 @@
 // DP-21).
 
 import {
-  committeeOfProvince,
+  findProvinceCommitteeByKind,
   listOfferedMatters,
   proposeSecretAgendaItem,
   withdrawOfferedMatter,
@@ -41,7 +41,7 @@ const subcommittees = ['province', 'department', 'ministry'] as const
 const findResponsibleSubcommittee = ({who}: DocketSnapshot) => who && findDisciplinaryAuthority(who).subcommittee
 
 const findProvincialSubcommittee = ({db, docket}: DocketStepContext) =>
-  committeeOfProvince(db, docket.unitId, subcommitteeKind)
+  findProvinceCommitteeByKind(db, docket.unitId, subcommitteeKind)
 
 const reasons: Record<ProceedingsBasis, string> = {
   inquiry: 'คณะกรรมการสอบสวนได้สอบสวนเสร็จและเสนอรายงานการสอบสวนแล้ว',
@@ -102,7 +102,7 @@ export const sentToCommitteeStep = defineStepKind({
       first: findResponsibleSubcommittee(at) ?? '',
     }),
     matter: buildAccusationQuestion(at),
-    ...(at.fromPaper && {decidedOutside: ask.flag()}),
+    ...(at.fromPaper && {decidedOutside: ask.checkboxQuestion()}),
   }),
   details: (_at, {to, decidedOutside}) => ({to, ...(decidedOutside && {decidedOutside})}),
   async problems(at, draft) {

@@ -10,7 +10,7 @@ import {
 } from '../branch/basis.ts'
 import type {DocketStepName} from '../docket/details.ts'
 import type {DocketStep, Dossier} from '../docket/dossier.ts'
-import {findLastStep, listStepsAcrossRestarts, type ProceedingsView} from '../docket/state.ts'
+import {findLastStep, listStepsIncludingEarlierProceedings, type ProceedingsView} from '../docket/state.ts'
 import {filterStepsByKind, findCurrentInquiry, listMemberObjections} from '../inquiry/members.ts'
 import {findCaseDecision, findPenaltyInForce} from '../penalty/case-status.ts'
 import {buildDisciplinaryCaseFacts, buildObjectionFacts, findSeriousInquiryOrder} from './case-facts.ts'
@@ -84,7 +84,7 @@ function minorCaseStart(whose: ProceedingsView) {
 }
 
 function suspensionToEnd(whose: ProceedingsView) {
-  const suspended = listStepsAcrossRestarts(whose, 'suspended').at(-1)
+  const suspended = listStepsIncludingEarlierProceedings(whose, 'suspended').at(-1)
   const isStillNeeded = listStepsAfter(whose, suspended, 'suspension-reviewed').at(-1)?.details.stillNeeded
   return isStillNeeded || findAccusedLeavingDate(whose) !== null ? undefined : suspended
 }
@@ -94,7 +94,7 @@ function suspensionToEnd(whose: ProceedingsView) {
  * to which the time limits after leaving do not apply.
  */
 const departure = (whose: ProceedingsView) =>
-  findAntiCorruptionFinding(whose) ? undefined : listStepsAcrossRestarts(whose, 'accused-left').at(-1)
+  findAntiCorruptionFinding(whose) ? undefined : listStepsIncludingEarlierProceedings(whose, 'accused-left').at(-1)
 
 function departureBeforeInquiry(whose: ProceedingsView) {
   const needsNoInquiry =
@@ -107,7 +107,7 @@ function departureBeforeInquiry(whose: ProceedingsView) {
  * the first penalty order.
  */
 function departureBeforePenalty(whose: ProceedingsView) {
-  const [first, second] = listStepsAcrossRestarts(whose, 'penalty-ordered', 'penalty-cancelled')
+  const [first, second] = listStepsIncludingEarlierProceedings(whose, 'penalty-ordered', 'penalty-cancelled')
   return second || (findCaseDecision(whose) && !first) ? undefined : departure(whose)
 }
 
@@ -139,7 +139,7 @@ export const caseObligations: Record<'disciplinaryCase' | 'penaltyOrder' | 'appe
       },
       'civil-service/proceedings-anew': {
         startedBy: (whose) =>
-          listStepsAcrossRestarts(whose, 'appeal-decided').findLast(
+          listStepsIncludingEarlierProceedings(whose, 'appeal-decided').findLast(
             ({details}) => details.outcome === 'quashed-procedure',
           ),
       },
@@ -157,6 +157,10 @@ export const caseObligations: Record<'disciplinaryCase' | 'penaltyOrder' | 'appe
   },
   appeal: {
     facts: (_dossier, whose) => buildAppealFacts(whose),
-    rules: {'civil-service/appeal-clock': {startedBy: (whose) => listStepsAcrossRestarts(whose, 'appealed').at(-1)}},
+    rules: {
+      'civil-service/appeal-clock': {
+        startedBy: (whose) => listStepsIncludingEarlierProceedings(whose, 'appealed').at(-1),
+      },
+    },
   },
 }

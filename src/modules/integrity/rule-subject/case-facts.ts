@@ -8,7 +8,12 @@ import {
   isSeriousOffence,
 } from '../branch/basis.ts'
 import type {DocketStep, Dossier} from '../docket/dossier.ts'
-import {findLastStep, listCurrentSteps, listStepsAcrossRestarts, type ProceedingsView} from '../docket/state.ts'
+import {
+  findLastStep,
+  listCurrentSteps,
+  listStepsIncludingEarlierProceedings,
+  type ProceedingsView,
+} from '../docket/state.ts'
 import {filterStepsByKind, findCurrentInquiry, listMemberObjections, type MemberObjection} from '../inquiry/members.ts'
 import {endsSuspension, findCaseDecision, suspensionEndingKinds} from '../penalty/case-status.ts'
 import {findReportingAuthority} from '../power/power.ts'
@@ -24,7 +29,7 @@ export function buildDisciplinaryCaseFacts(dossier: Dossier, whose: ProceedingsV
   const grounds = findLastStep(whose, 'grounds-decided', 'anew') ?? findLastStep(whose, 'manifest')
   const finding = findLastStep(whose, 'finding-received')
   const review = findLastStep(whose, 'review-answered')
-  const quashed = listStepsAcrossRestarts(whose, 'appeal-decided').findLast(
+  const quashed = listStepsIncludingEarlierProceedings(whose, 'appeal-decided').findLast(
     ({details}) => details.outcome === 'quashed-procedure',
   )
   return {
@@ -141,7 +146,7 @@ function reportFacts(dossier: Dossier, whose: ProceedingsView, decision: DocketS
  */
 function suspensionFacts(whose: ProceedingsView) {
   const suspended =
-    findAccusedLeavingDate(whose) === null ? listStepsAcrossRestarts(whose, 'suspended').at(-1) : undefined
+    findAccusedLeavingDate(whose) === null ? listStepsIncludingEarlierProceedings(whose, 'suspended').at(-1) : undefined
   const ended = listStepsAfter(whose, suspended, ...suspensionEndingKinds).find(endsSuspension)
   return {
     suspendedOn: getStepDate(suspended),

@@ -7,7 +7,7 @@ import type {DocketStep, Dossier} from '../docket/dossier.ts'
 import {
   deriveProceedingsState,
   listCurrentSteps,
-  listStepsAcrossRestarts,
+  listStepsIncludingEarlierProceedings,
   type ProceedingsView,
 } from '../docket/state.ts'
 import type {AccusedTable} from '../docket/tables.ts'
@@ -22,7 +22,9 @@ export const listStepsAfter = <K extends DocketStepName>(
   step: DocketStep | undefined,
   ...kinds: K[]
 ): DocketStep<K>[] =>
-  step ? listStepsAcrossRestarts(whose, ...kinds).filter(({place}) => (place ?? 0) > (step.place ?? 0)) : []
+  step
+    ? listStepsIncludingEarlierProceedings(whose, ...kinds).filter(({place}) => (place ?? 0) > (step.place ?? 0))
+    : []
 
 const filterStepsBefore = <S extends DocketStep>(steps: S[], step: DocketStep | undefined): S[] =>
   steps.filter(({place}) => (place ?? 0) < (step?.place ?? 0))
@@ -80,7 +82,7 @@ const firstDay = (steps: DocketStep[]): Day | null => steps.map(({onDay}) => onD
 function findGroundsSettledDate(dossier: Dossier): Day | null {
   const days = dossier.accused.map((who) =>
     getStepDate(
-      listStepsAcrossRestarts(
+      listStepsIncludingEarlierProceedings(
         {...dossier, who},
         'grounds-decided',
         'finding-received',
@@ -116,7 +118,7 @@ export function buildPenaltyFacts({docket}: Dossier, whose: ProceedingsView) {
     sectionNamed: Boolean(order?.details.section.trim()),
     officialLeftOn: order || !findCaseDecision(whose) ? left : null,
     chargedBeforeLeaving: left !== null && docket.receivedOn <= left,
-    followsEarlierOrder: listStepsAcrossRestarts(whose, 'penalty-ordered').some((each) => each !== order),
+    followsEarlierOrder: listStepsIncludingEarlierProceedings(whose, 'penalty-ordered').some((each) => each !== order),
     salaryThatDay: inBaht(order?.details.salary),
     cutPercent: order?.details.cutPercent ?? undefined,
     cutMonths: order?.details.cutMonths ?? undefined,
@@ -132,10 +134,10 @@ export const findPenaltyServiceDate = (whose: ProceedingsView, order: DocketStep
  * its own date.
  */
 export function buildAppealFacts(whose: ProceedingsView) {
-  const appealed = listStepsAcrossRestarts(whose, 'appealed').at(-1)
+  const appealed = listStepsIncludingEarlierProceedings(whose, 'appealed').at(-1)
   const [ruling] = listStepsAfter(whose, appealed, 'appeal-decided')
   const [followed] = listStepsAfter(whose, ruling, 'penalty-ordered', 'penalty-cancelled')
-  const order = filterStepsBefore(listStepsAcrossRestarts(whose, 'penalty-ordered'), appealed).at(-1)
+  const order = filterStepsBefore(listStepsIncludingEarlierProceedings(whose, 'penalty-ordered'), appealed).at(-1)
   return {
     orderKnownOn: findPenaltyServiceDate(whose, order),
     appealedOn: getStepDate(appealed),

@@ -2,7 +2,7 @@
 // result of an earlier occurrence.
 import type {Deps} from '#core'
 import type {Facts, Occurrence, RuleParametersAndEvaluator} from '#core/rules'
-import {lawNumbers} from '#modules/compliance'
+import {loadRuleParametersAndEvaluator} from '#modules/compliance'
 import type {Day} from '#thai'
 import type {DocketStep, Dossier} from '../docket/dossier.ts'
 import type {ProceedingsView} from '../docket/state.ts'
@@ -50,7 +50,7 @@ export function createCaseObligationLister(deps: Deps, duties: CaseObligations, 
    * deadline passed before the complaint was received.
    */
   async function isDropped(ruleId: string, facts: Facts, endedOn: Day, receivedOn: Day): Promise<boolean> {
-    const law = await laws.getOrInsertComputed(ruleId, () => lawNumbers(deps, ruleId))
+    const law = await laws.getOrInsertComputed(ruleId, () => loadRuleParametersAndEvaluator(deps, ruleId))
     const {outcome, dueOn} = law.evaluate(facts, endedOn)
     return outcome === 'due' || outcome === 'not-applicable' || (dueOn !== null && dueOn < receivedOn)
   }

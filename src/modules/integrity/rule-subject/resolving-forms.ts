@@ -2,7 +2,7 @@
 // rule's deadline determines which step must be recorded or corrected.
 import type {Caller} from '#core'
 import type {FormToFixBreach, FormToFixBreachContext} from '#core/rules'
-import {findRequestForm} from '#services/approvals'
+import {findFormToAdvanceApproval} from '#services/approvals'
 import {type DocketDeadline, type DocketDeadlineName, getDeadlineKind} from '../clock/clock.ts'
 import {listDocketDeadlines} from '../clock/clocks.ts'
 import {canWithdrawDocketStep} from '../correction/correction.ts'
@@ -11,7 +11,7 @@ import type {DocketStepName} from '../docket/details.ts'
 import {loadDossier} from '../docket/docket.store.ts'
 import {appendQueryParam, complaintsPath, docketPath, docketStepPath, newStepPath} from '../docket/docket.ts'
 import type {DocketStep} from '../docket/dossier.ts'
-import {findLastStep, listApplicableSteps, listStepsAcrossRestarts} from '../docket/state.ts'
+import {findLastStep, listApplicableSteps, listStepsIncludingEarlierProceedings} from '../docket/state.ts'
 import {findDocketStepKind} from '../kinds.ts'
 import {type DisciplineLaw, disciplineParameters, loadDisciplineLaw} from '../law.ts'
 import {findStepAvailableDate, getStepAvailability} from '../step/step.actions.ts'
@@ -96,8 +96,8 @@ function stepForm(
 }
 
 function pendingRequest(now: Case, names: readonly DocketStepName[], context: FormToFixBreachContext) {
-  const decisionId = listStepsAcrossRestarts({...now, steps: now.proposed}, ...names)[0]?.decisionId
-  return decisionId ? findRequestForm(decisionId, context) : undefined
+  const decisionId = listStepsIncludingEarlierProceedings({...now, steps: now.proposed}, ...names)[0]?.decisionId
+  return decisionId ? findFormToAdvanceApproval(decisionId, context) : undefined
 }
 
 /** The steps that lead to a decision, in their order. */
@@ -160,7 +160,7 @@ const clocksOfRule = (now: Case, ruleId: string): DocketDeadline[] =>
 function lateStep(now: Case, clocks: DocketDeadline[]): DocketStep | undefined {
   const clock = clocks.find(({metOn, dueOn}) => metOn !== null && metOn > dueOn)
   if (!clock) return undefined
-  const usual = listStepsAcrossRestarts(now, ...getDeadlineKind(clock.name).steps)
+  const usual = listStepsIncludingEarlierProceedings(now, ...getDeadlineKind(clock.name).steps)
   const isOnThatDay = ({onDay}: DocketStep) => onDay === clock.metOn
   return (
     (clock.name === 'firstMeeting' ? usual.find(isOnThatDay) : usual.findLast(isOnThatDay)) ??
@@ -196,7 +196,7 @@ export async function findFormToFixCaseBreach(id: string, context: FormToFixBrea
   if (!found) return null
   const {start, whose} = found
   if (start.kind === 'objection') {
-    const decision = listStepsAcrossRestarts(now, 'objection-decided').find(
+    const decision = listStepsIncludingEarlierProceedings(now, 'objection-decided').find(
       ({details}) => details.objectionStepId === start.id,
     )
     if (decision) return findCorrectionForm(now, decision)

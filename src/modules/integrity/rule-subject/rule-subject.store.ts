@@ -1,9 +1,9 @@
-import {type Ability, type Reader, type RecordBatch, readBatch} from '#core'
+import {type Ability, type Reader, type RecordBatchSelector, readBatch} from '#core'
 import type {Day} from '#thai'
 import {selectAccessibleDockets} from '../docket/access.store.ts'
 import type {DocketTable} from '../docket/tables.ts'
 
-export function loadDocketsForRuleCheck(db: Reader, kind: DocketTable['kind'], which: RecordBatch) {
+export function loadDocketsForRuleCheck(db: Reader, kind: DocketTable['kind'], which: RecordBatchSelector) {
   const query = db
     .selectFrom('docket')
     .selectAll()
@@ -14,7 +14,7 @@ export function loadDocketsForRuleCheck(db: Reader, kind: DocketTable['kind'], w
 }
 
 /** Loads a batch of the accused in disciplinary cases, each with their docket, for the compliance check. */
-export function loadAccusedForRuleCheck(db: Reader, which: RecordBatch) {
+export function loadAccusedForRuleCheck(db: Reader, which: RecordBatchSelector) {
   const query = db
     .selectFrom('accused')
     .innerJoin('docket', 'docket.id', 'accused.docketId')

@@ -1,6 +1,6 @@
 // Declares the facts that compliance rules can check about complaints, disciplinary cases, penalties, appeals and
 // grievances.
-import {type Fact, percentRoundedDown, type RuleTerm, type Subject} from '#core/rules'
+import {type Fact, percentRoundedDown, type RuleFunctionDefinition, type Subject} from '#core/rules'
 import {penalties} from '#modules/committee'
 import {addDays, type Day} from '#thai'
 
@@ -28,7 +28,7 @@ function enumFact(name: string, values: string[], th: string, en: string, more: 
  * number of days granted. If that is unknown, the number of extensions (`times`) is multiplied by the length of one
  * extension (`each`).
  */
-const extended: RuleTerm = {
+const extended: RuleFunctionDefinition = {
   gives: 'date',
   params: {
     than: {from: 'fact', type: 'date'},

@@ -59,7 +59,7 @@ export const groundsDecidedStep = defineStepKind({
   own: ['words'],
   asks: async (at) => ({
     grounds: ask.singleChoice(ask.translatedChoices('triage.grounds', listGroundsChoices(at))),
-    corruption: ask.flag({
+    corruption: ask.checkboxQuestion({
       first: at.docket.category === 'corruption' ? 'yes' : '',
       help: 'triage.grounds-decided.corruptionHelp',
     }),

@@ -1,6 +1,6 @@
 import {sql} from 'kysely'
 import {type Ability, type Reader, withoutIndex} from '#core'
-import {createSimilarityTest, maxSimilarityTextLength} from '#thai'
+import {createSimilarTextMatcher, maxSimilarityTextLength} from '#thai'
 import {docketAccessCondition} from '../docket/access.store.ts'
 import type {Dossier} from '../docket/dossier.ts'
 import type {DocketTable} from '../docket/tables.ts'
@@ -54,7 +54,7 @@ export async function findSimilarDockets(db: Reader, ability: Ability, {docket, 
     accused.length > 0 ? earlier.where('docket.id', 'in', against).execute() : [],
     earlier.execute(),
   ])
-  const isAlike = createSimilarityTest(docket.title, docket.what)
+  const isAlike = createSimilarTextMatcher(docket.title, docket.what)
   const ids = new Set(same.map(({id}) => id))
   return [...same, ...recent.filter(({id}) => !ids.has(id))]
     .map(({what, ...row}) => ({...row, sameAccused: ids.has(row.id), alike: isAlike(row.title, what)}))

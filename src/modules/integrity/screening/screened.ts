@@ -119,7 +119,7 @@ export const complaintScreenedStep = defineStepKind({
       ? screeningOutcomes.filter((end) => end !== 'ours')
       : screeningOutcomes
     return {
-      ...(at.fromPaper && {proposedOn: ask.optionalDay({help: 'triage.screened.proposedOnHelp'})}),
+      ...(at.fromPaper && {proposedOn: ask.optionalDateQuestion({help: 'triage.screened.proposedOnHelp'})}),
       marks: ask.multipleChoice(ask.translatedChoices('triage.mark', listScreeningCriteria(at)), {
         optional: true,
         help: 'triage.screened.marksHelp',

@@ -11,7 +11,7 @@ import {
   findLastStep,
   isInquiryReportPending,
   isUndecidedCase,
-  listStepsAcrossRestarts,
+  listStepsIncludingEarlierProceedings,
 } from '../docket/state.ts'
 import type {AccusedTable} from '../docket/tables.ts'
 import {findGovernorSubstitute, formatDisciplinaryAuthority, governorSuperiorTitle} from '../power/commander.ts'
@@ -30,8 +30,8 @@ import {
   type DocketSnapshot,
   type DocketStepContext,
   defineStepKind,
-  markStepAsNextIf,
   markStepAsOptionalIf,
+  markStepAsRequiredIf,
 } from '../step/step.ts'
 import {buildStepDocumentBody} from '../step/step-wording.ts'
 import {mustGovernorDecide} from './screened.ts'
@@ -67,7 +67,7 @@ async function suggestReferralLetter(at: DocketStepContext): Promise<{to: string
     return {to: route === 'service' ? 'ผู้อำนวยการกลุ่มงานศูนย์ดำรงธรรมจังหวัด' : '', accused: listReferableAccused(at)}
   if (await findGovernorSubstitute(at)) return {to: governorSuperiorTitle, accused: listReferableAccused(at)}
   const commander = (who: AccusedTable) =>
-    listStepsAcrossRestarts({...at, who}, 'accused-moved').at(-1)?.details.commander ??
+    listStepsIncludingEarlierProceedings({...at, who}, 'accused-moved').at(-1)?.details.commander ??
     formatDisciplinaryAuthority(who, thai)
   const first = listAccusedAwaitingReferral(at).find(isOutsideGovernorAuthority)
   if (!first) return {to: '', accused: listAccusedAwaitingReferral(at)}
@@ -108,7 +108,7 @@ export const caseReferredStep = defineStepKind({
   signed: 'past-governor',
   when: (now) =>
     now.docket.kind === 'complaint' &&
-    (markStepAsNextIf(now.docket.state === 'to-send-on' || listAccusedAwaitingReferral(now).length > 0) ||
+    (markStepAsRequiredIf(now.docket.state === 'to-send-on' || listAccusedAwaitingReferral(now).length > 0) ||
       markStepAsOptionalIf(listReferableAccused(now).length > 0)),
   letter: 'optional',
   words: 'optional',
@@ -192,8 +192,9 @@ export const caseReferredStep = defineStepKind({
 })
 
 const listUnacknowledgedReferrals = (now: DocketSnapshot) =>
-  listStepsAcrossRestarts(now, 'sent-on').filter(
-    ({id}) => !listStepsAcrossRestarts(now, 'hand-over-received').some(({details}) => details.sentStepId === id),
+  listStepsIncludingEarlierProceedings(now, 'sent-on').filter(
+    ({id}) =>
+      !listStepsIncludingEarlierProceedings(now, 'hand-over-received').some(({details}) => details.sentStepId === id),
   )
 
 export const referralReceivedStep = defineStepKind({
@@ -201,7 +202,7 @@ export const referralReceivedStep = defineStepKind({
   area: 'triage',
   about: 'docket',
   by: 'edit',
-  when: (now) => markStepAsNextIf(listUnacknowledgedReferrals(now).length),
+  when: (now) => markStepAsRequiredIf(listUnacknowledgedReferrals(now).length),
   files: 'optional',
   own: ['onDay', 'files'],
   earliest: (now) => listUnacknowledgedReferrals(now)[0]?.onDay,

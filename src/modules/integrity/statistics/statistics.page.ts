@@ -7,7 +7,7 @@ import {findUnrecordedPeriod, type UnrecordedPeriod} from '#services/settings'
 import {type Day, endOfTime, fiscalYearEnd, fiscalYearStart, formatMonth, type Lang} from '#thai'
 import {callout, pageHead, withQuery} from '#web'
 import {complaintCategories} from '../docket/docket.ts'
-import {complaintRecordSource} from '../records-begin.store.ts'
+import {complaintRecordsStartDateSource} from '../records-begin.store.ts'
 import {
   type ComplaintCounts,
   type ComplaintFigures,
@@ -33,7 +33,12 @@ export type StatisticsPageData = StatisticsParams & {
 }
 
 export const findUnrecordedComplaintPeriod = (db: Reader, year: number, today: Day, t: Translate) =>
-  findUnrecordedPeriod(db, complaintRecordSource, {from: fiscalYearStart(year), until: fiscalYearEnd(year), today}, t)
+  findUnrecordedPeriod(
+    db,
+    complaintRecordsStartDateSource,
+    {from: fiscalYearStart(year), until: fiscalYearEnd(year), today},
+    t,
+  )
 
 export const buildComplaintStatisticsUrl = ({year, report, edition}: StatisticsParams, end = ''): string =>
   withQuery(statisticsPath + end, {year, report, edition})

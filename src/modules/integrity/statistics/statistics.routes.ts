@@ -8,7 +8,7 @@ import {type Ctx, parseQueryParams, type Routes, sendWorkbook, show, translatorF
 import {selectAccessibleDockets, selectDocketsIncludingDestroyed} from '../docket/access.store.ts'
 import type {DocketStepName} from '../docket/details.ts'
 import {dockets} from '../docket/docket.store.ts'
-import {deriveProceedingsState, listStepsAcrossRestarts, type ProceedingsView} from '../docket/state.ts'
+import {deriveProceedingsState, listStepsIncludingEarlierProceedings, type ProceedingsView} from '../docket/state.ts'
 import type {AccusedTable} from '../docket/tables.ts'
 import {docketTabs} from '../docket/tabs.ts'
 import {thai} from '../step/paper.ts'
@@ -25,7 +25,7 @@ import {
   type StatisticsParams,
   statisticsPage,
 } from './statistics.page.ts'
-import {type DocketOfYear, loadComplaintsOfYear, loadPublicComplaintFigures} from './statistics.store.ts'
+import {type ComplaintStatisticsDocket, loadComplaintsOfYear, loadPublicComplaintFigures} from './statistics.store.ts'
 import {
   calculateComplaintFigures,
   canSeeInternalComplaintStatistics,
@@ -163,9 +163,12 @@ const appealResults = {
 
 const toDateCell = (step: {onDay: string} | undefined): ExportCellValue => (step ? {date: step.onDay} : null)
 
-function buildMinistryRow(docket: DocketOfYear, who: AccusedTable | null): Record<string, ExportCellValue | undefined> {
+function buildMinistryRow(
+  docket: ComplaintStatisticsDocket,
+  who: AccusedTable | null,
+): Record<string, ExportCellValue | undefined> {
   const whose: ProceedingsView = {steps: docket.steps, proposed: [], who}
-  const latest = <K extends DocketStepName>(kind: K) => listStepsAcrossRestarts(whose, kind).at(-1)
+  const latest = <K extends DocketStepName>(kind: K) => listStepsIncludingEarlierProceedings(whose, kind).at(-1)
   const facts = latest('fact-finding-ordered')
   const inquiry = latest('inquiry-ordered')
   const resolved = latest('resolved')
@@ -213,9 +216,9 @@ function buildMinistryRow(docket: DocketOfYear, who: AccusedTable | null): Recor
   }
 }
 
-const placeholderDocket = {steps: [], category: 'other'} as unknown as DocketOfYear
+const placeholderDocket = {steps: [], category: 'other'} as unknown as ComplaintStatisticsDocket
 
-function ministrySheet(cases: readonly DocketOfYear[]) {
+function ministrySheet(cases: readonly ComplaintStatisticsDocket[]) {
   const rows = cases.flatMap((docket) =>
     (docket.accused.length > 0 ? docket.accused : [null]).map((who) => buildMinistryRow(docket, who)),
   )

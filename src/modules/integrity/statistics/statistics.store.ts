@@ -4,7 +4,7 @@ import {readJson} from '#lib'
 import {selectRoleHolders} from '#services/accounts'
 import {readSetting} from '#services/settings'
 import {type Day, fiscalYearEnd, fiscalYearStart} from '#thai'
-import {notBarredCondition, type selectAccessibleDockets} from '../docket/access.store.ts'
+import {notBarredFromDocketCondition, type selectAccessibleDockets} from '../docket/access.store.ts'
 import {docketSubject} from '../docket/docket.ts'
 import type {DocketStep} from '../docket/dossier.ts'
 import {listOfficeHolderAccounts} from '../docket/guard.store.ts'
@@ -51,7 +51,9 @@ async function selectDocketsInScope(db: Reader, of: StatisticsScope, today: Day)
   const {dockets} = await selectPubliclyCountedDockets(db, today)
   if ('provinceId' in of) return {dockets: dockets.where('docket.unitId', '=', of.provinceId)}
   return {
-    dockets: dockets.where(visible(of.ability, 'count', docketSubject, 'docket')).where(notBarredCondition(of.ability)),
+    dockets: dockets
+      .where(visible(of.ability, 'count', docketSubject, 'docket'))
+      .where(notBarredFromDocketCondition(of.ability)),
   }
 }
 
@@ -114,4 +116,4 @@ export async function loadComplaintsOfYear(db: Reader, among: Dockets, year: num
   }))
 }
 
-export type DocketOfYear = Awaited<ReturnType<typeof loadComplaintsOfYear>>[number]
+export type ComplaintStatisticsDocket = Awaited<ReturnType<typeof loadComplaintsOfYear>>[number]

@@ -10,7 +10,7 @@ import {
   deriveProceedingsState,
   isUndecidedCase,
   listCurrentSteps,
-  listStepsAcrossRestarts,
+  listStepsIncludingEarlierProceedings,
   type ProceedingsView,
 } from '../docket/state.ts'
 import type {DocketTable} from '../docket/tables.ts'
@@ -85,8 +85,10 @@ function measureStageDays(
   receivedOn: Day,
   [begins, ends]: [DocketStepName[], DocketStepName[]],
 ): number[] {
-  const from = begins.length === 0 ? {onDay: receivedOn, place: 0} : listStepsAcrossRestarts(whose, ...begins)[0]
-  const to = from && listStepsAcrossRestarts(whose, ...ends).find(({place}) => (place ?? 0) > (from.place ?? 0))
+  const from =
+    begins.length === 0 ? {onDay: receivedOn, place: 0} : listStepsIncludingEarlierProceedings(whose, ...begins)[0]
+  const to =
+    from && listStepsIncludingEarlierProceedings(whose, ...ends).find(({place}) => (place ?? 0) > (from.place ?? 0))
   return from && to ? [Math.max(0, daysBetween(from.onDay, to.onDay))] : []
 }
 

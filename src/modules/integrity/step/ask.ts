@@ -53,17 +53,17 @@ export const text = (max: number, more?: QuestionOptions) =>
   defineQuestion<string>(field.text(max), formatTextAnswer, more)
 export const optionalText = (max: number, more?: QuestionOptions) =>
   defineQuestion(field.text(max, optional), formatTextAnswer, more)
-export const lines = (max: number, more?: QuestionOptions) =>
+export const multilineTextQuestion = (max: number, more?: QuestionOptions) =>
   defineQuestion<string>(field.textarea(max), formatTextAnswer, more)
-export const optionalLines = (max: number, more?: QuestionOptions) =>
+export const optionalTextareaQuestion = (max: number, more?: QuestionOptions) =>
   defineQuestion(field.textarea(max, optional), formatTextAnswer, more)
-export const day = (more?: QuestionOptions) =>
+export const dateQuestion = (more?: QuestionOptions) =>
   defineQuestion<Day>(field.date(plausibleDateRange), formatDateAnswer, more)
-export const optionalDay = (more?: QuestionOptions) =>
+export const optionalDateQuestion = (more?: QuestionOptions) =>
   defineQuestion(field.date({...optional, ...plausibleDateRange}), formatDateAnswer, more)
 export const number = (min: number, max: number, more?: QuestionOptions) =>
   defineQuestion<number>(field.integer(min, max), String, more)
-export const flag = (more?: QuestionOptions) =>
+export const checkboxQuestion = (more?: QuestionOptions) =>
   defineQuestion(field.checkbox(optional), (is) => (is ? {key: 'layout.yes'} : null), more)
 
 /** Builds choices whose labels are the messages `<keyPrefix>.<value>`. */
@@ -107,7 +107,7 @@ export const multipleChoice = <V extends string>(choices: readonly QuestionChoic
   )
 
 /** Converts a value from a step's summary back to form input. It is the inverse of the question's `say` method. */
-export function summaryValueToInput(
+export function stepSummaryToFormValue(
   {widget: {kind, options}}: StepQuestion,
   value: StepSummary[number]['value'],
 ): string | string[] {
@@ -143,7 +143,7 @@ export async function resolveOfficialByName(
 }
 
 /** A question that looks up an official in the personnel register by name. The answer is null if the field is empty. */
-export function optionalOfficial(
+export function optionalOfficialPickerQuestion(
   where: OfficialLookupContext,
   more?: QuestionOptions,
 ): StepQuestion<OfficialPositionSummary | null> {
@@ -161,8 +161,11 @@ export function optionalOfficial(
   )
 }
 
-export function official(where: OfficialLookupContext, more?: QuestionOptions): StepQuestion<OfficialPositionSummary> {
-  const params = optionalOfficial(where, {optional: false, ...more})
+export function officialPickerQuestion(
+  where: OfficialLookupContext,
+  more?: QuestionOptions,
+): StepQuestion<OfficialPositionSummary> {
+  const params = optionalOfficialPickerQuestion(where, {optional: false, ...more})
   return {
     ...params,
     schema: params.schema.refine((posting) => posting !== null, 'form.required'),

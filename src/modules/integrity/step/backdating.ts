@@ -24,7 +24,7 @@ export function getLatestStepDate({steps, today}: Pick<DocketSnapshot, 'steps' |
 
 /** Parses the date entered for a step. Returns undefined unless it lies between the complaint's receipt and today. */
 export function parseStepDate({docket, today}: DocketSnapshot, typed: unknown): Day | undefined {
-  const {data: day} = ask.day().schema.safeParse(typed)
+  const {data: day} = ask.dateQuestion().schema.safeParse(typed)
   return day && docket.receivedOn <= day && day <= today ? day : undefined
 }
 

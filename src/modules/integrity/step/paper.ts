@@ -8,7 +8,7 @@ import {formatDay} from '#thai'
 import {docketById, docketStepById} from '../docket/docket.store.ts'
 import {docketPath, docketStepSubject} from '../docket/docket.ts'
 import type {DocketStep, Dossier, StepSummary} from '../docket/dossier.ts'
-import {listStepsAcrossRestarts, type ProceedingsView} from '../docket/state.ts'
+import {listStepsIncludingEarlierProceedings, type ProceedingsView} from '../docket/state.ts'
 import type {AccusedTable, DocketStepTable, DocketTable} from '../docket/tables.ts'
 import {optionalText} from './ask.ts'
 import {readStepDocument, type StepDocument} from './step.ts'
@@ -165,7 +165,7 @@ export const stepTemplate: DocumentTemplate = {
 
 /** Returns the accusation as the office has stated it in the appointing order or for a manifest offence. */
 const statedMatter = (whose: ProceedingsView): string | undefined =>
-  listStepsAcrossRestarts(whose, 'inquiry-ordered', 'manifest')
+  listStepsIncludingEarlierProceedings(whose, 'inquiry-ordered', 'manifest')
     .findLast(({details}) => details.matter)
     ?.details.matter?.replace(/\s*\n\s*/g, ' ')
 

@@ -15,7 +15,7 @@ import type {DocketStepTable} from '../docket/tables.ts'
 import {findDocketStepKind} from '../kinds.ts'
 import {isSignerBarred} from '../power/commander.ts'
 import {type ArchivedDocument, buildStepSigningCopy, stepTemplate} from './paper.ts'
-import {determineStepSafeguards} from './signer.ts'
+import {determinePaperStepSafeguards} from './signer.ts'
 import {applyStepEffects, recordOrSubmitDocketStep} from './step.actions.ts'
 import {type DocketStepContext, readStepDocument, type StepDocument, type StepKind} from './step.ts'
 import {parseStepForm} from './step-form.ts'
@@ -69,7 +69,7 @@ export const docketStepApproval: ApprovalKind = {
   // The signature cannot predate the date for which the step was validated. An earlier signature must be entered
   // through the docket's form for steps signed on paper.
   earliestDay: async (db, id) => (await docketStepById(db, id))?.onDay,
-  stake: determineStepSafeguards,
+  stake: determinePaperStepSafeguards,
   async parents(db, id) {
     const step = await docketStepById(db, id)
     return step ? [{subject: docketSubject, id: step.docketId}] : []

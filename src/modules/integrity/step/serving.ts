@@ -8,7 +8,7 @@ import type {ReportFieldError} from './step.ts'
 
 /** The type of document served. `order` covers both appointment orders and penalty orders. */
 type ServedDocumentKind = keyof typeof deemed
-export type ServiceDetails = {way: DocumentServiceMethod; knownOn: Day}
+export type DocumentServiceDetails = {way: DocumentServiceMethod; knownOn: Day}
 
 /** Returns the date on which a document is deemed served. `onDay` is the date on which it was handed over or posted. */
 export const calculateDeemedServiceDate = (
@@ -20,7 +20,7 @@ export const calculateDeemedServiceDate = (
 const fieldLabels = (name: string) => ({label: `serving.${name}`, help: `serving.${name}Help`})
 
 /** Builds the form questions on how a document was served, for use as a step kind's `asks`. */
-export const buildServiceQuestions = () => ({
+export const buildDocumentDeliveryQuestions = () => ({
   way: ask.singleChoice(
     ask.translatedChoices('serving.ways', ['hand', 'refused', 'post', 'post-abroad']),
     fieldLabels('way'),
@@ -30,19 +30,19 @@ export const buildServiceQuestions = () => ({
 })
 
 /** Builds the stored details of a service step. If the accused refused to sign, a witness is required. */
-export function buildServiceDetails(
+export function buildDocumentServiceDetails(
   documentKind: ServedDocumentKind,
   input: {way: DocumentServiceMethod; onDay: Day; witness: string | null},
   refuse: ReportFieldError,
-): ServiceDetails {
+): DocumentServiceDetails {
   const {way, onDay, witness} = input
   if (way === 'refused' && witness === null) refuse('witness', 'serving.noWitness')
   return {way, knownOn: calculateDeemedServiceDate(documentKind, way, onDay)}
 }
 
 /** Adds the date of deemed service to a step's summary, for use as a step kind's `says`. */
-export const buildServiceSummary = (
+export const appendDeemedServiceDate = (
   _at: unknown,
-  {details}: {details: ServiceDetails},
+  {details}: {details: DocumentServiceDetails},
   answers: StepSummary,
 ): StepSummary => [...answers, {label: 'serving.knownOn', value: {key: 'docket.day', values: {day: details.knownOn}}}]

@@ -7,10 +7,10 @@ import {selectRoleHolders} from '#services/accounts'
 import {overseerRoles} from '#services/alerts'
 import {buildSigningPolicyForOffices} from '#services/approvals'
 import {
-  type DocumentInterests,
+  type DocumentInterestedParties,
   isSamePerson,
   type PersonIdentity,
-  type RecordingContext,
+  type SignerCheckContext,
   type SigningPolicy,
   signerWidget,
 } from '#services/from-paper'
@@ -44,7 +44,7 @@ const listInvolvedPeople = ({bars, accused}: Dossier) =>
  * Returns true if an accused is a colleague of the user. The chief audit executive's colleagues are the audit unit;
  * those of any other case manager are the Provincial Office and HR.
  */
-async function accusesColleague({db, actor, clock}: RecordingContext, {accused}: Dossier): Promise<boolean> {
+async function accusesColleague({db, actor, clock}: SignerCheckContext, {accused}: Dossier): Promise<boolean> {
   const directory = await loadUnitDirectoryOnDate(db)
   const ids = [actor, ...accused].map(({officialId}) => officialId)
   const files = await db.selectFrom('official').select(['id', 'unitId']).where('id', 'in', ids).execute()
@@ -73,7 +73,7 @@ const decidedStates: DocketState[] = ['no-grounds', 'discharged', 'ordered']
  * Whether the case involves one of the officials who review alerts. An alert is then no safeguard: that official would
  * benefit if the case were closed, and is barred from seeing the alert anyway.
  */
-async function concernsOverseer({db, clock}: RecordingContext, dossier: Dossier): Promise<boolean> {
+async function concernsOverseer({db, clock}: SignerCheckContext, dossier: Dossier): Promise<boolean> {
   const watchers = await listDocketOfficeHolders(db, clock.today())
   return watchers
     .filter(({holds}) => overseerRoles.some((role) => holds.includes(role)))
@@ -84,7 +84,7 @@ async function concernsOverseer({db, clock}: RecordingContext, dossier: Dossier)
  * Returns true for a purely historical case: all its documents were signed before the office's records begin and before
  * the first docket was entered.
  */
-async function isHistoricalCase({db, clock}: RecordingContext, {docket: {id: docketId}}: Dossier): Promise<boolean> {
+async function isHistoricalCase({db, clock}: SignerCheckContext, {docket: {id: docketId}}: Dossier): Promise<boolean> {
   const starts = await listRecordStartDates(db, clock.today())
   const signed = (await listDocketStepRows(db, docketId)).filter(({signature, decisionId}) => signature || decisionId)
   if (signed.some(({onDay}) => starts.some((start) => onDay >= start))) return false
@@ -97,7 +97,10 @@ async function isHistoricalCase({db, clock}: RecordingContext, {docket: {id: doc
  * other decision or revocation raises an alert, because those two checks rely on the list of accused, which the case
  * manager controls.
  */
-export async function determineStepSafeguards(typing: RecordingContext, stepId: string): Promise<DocumentInterests> {
+export async function determinePaperStepSafeguards(
+  typing: SignerCheckContext,
+  stepId: string,
+): Promise<DocumentInterestedParties> {
   const row = await docketStepById(typing.db, stepId)
   if (!row) return {}
   const dossier = await loadDossier(typing.db, await docketById(typing.db, row.docketId))
@@ -126,7 +129,7 @@ export async function determineStepSafeguards(typing: RecordingContext, stepId: 
  * Without `stepId`, the result serves only to suggest and validate a signer's name.
  */
 export async function loadStepSigningPolicy(
-  typing: RecordingContext,
+  typing: SignerCheckContext,
   {signed}: StepKind,
   at: DocketStepContext,
   stepId?: string,
@@ -138,7 +141,7 @@ export async function loadStepSigningPolicy(
       unitId: at.docket.unitId,
       matter: disciplineDocumentType,
     }),
-    ...(stepId ? await determineStepSafeguards(typing, stepId) : {concerned: listInvolvedPeople(at)}),
+    ...(stepId ? await determinePaperStepSafeguards(typing, stepId) : {concerned: listInvolvedPeople(at)}),
   }
 }
 

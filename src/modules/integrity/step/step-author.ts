@@ -2,7 +2,12 @@
 import {type Actor, type Deps, type Reader, recordReadAccess, type Tx} from '#core'
 import {conflict, forbidden, orNotFound} from '#lib'
 import {findOpenDecision, listDecisionSteps, withdrawRequest} from '#services/approvals'
-import {type DocumentAuthorAccess, type EditableDocument, type RequireAuthor, wordingPath} from '#services/documents'
+import {
+  type DocumentAuthorAccess,
+  type DocumentAuthorGuard,
+  type EditableDocument,
+  editDocumentWordingPath,
+} from '#services/documents'
 import {nameWithoutTitle} from '#thai'
 import {findReadableDocket} from '../docket/access.store.ts'
 import {docketStepById, docketSteps, loadDossier} from '../docket/docket.store.ts'
@@ -17,7 +22,7 @@ import {filterStepsByKind} from '../inquiry/members.ts'
 import {findDocketStepKind} from '../kinds.ts'
 import {stepTemplate} from './paper.ts'
 import {submitStep} from './step.actions.ts'
-import {buildOrderCoveringMemo, coveringMemoName, parseStoredStepDocument} from './step-wording.ts'
+import {buildOrderCoveringMemo, coveringMemoWordingKey, parseStoredStepDocument} from './step-wording.ts'
 import {buildStepContext} from './step-write.ts'
 
 const hasSignature = async (db: Reader, decisionId: string): Promise<boolean> =>
@@ -49,10 +54,11 @@ async function getWordingStage(
  * Returns the links for rewording a pending step's document and its covering memorandum, or null if the user may not
  * reword them.
  */
-export async function buildStepWordingLinks(db: Reader, actor: Actor, dossier: Dossier, row: DocketStepTable) {
+export async function buildStepDocumentEditLinks(db: Reader, actor: Actor, dossier: Dossier, row: DocketStepTable) {
   if (row.state !== 'proposed' || (await getWordingStage(db, actor, dossier, row)) !== 'draft') return null
-  const memo = parseStoredStepDocument(row)?.form === 'order' ? wordingPath(coveringMemoName, row.id) : null
-  return {paper: wordingPath(stepTemplate.name, row.id), memo}
+  const memo =
+    parseStoredStepDocument(row)?.form === 'order' ? editDocumentWordingPath(coveringMemoWordingKey, row.id) : null
+  return {paper: editDocumentWordingPath(stepTemplate.name, row.id), memo}
 }
 
 /**
@@ -100,7 +106,7 @@ function privateValues(dossier: Dossier, text: string): string[] {
 }
 
 /** Authorises the rewording of a step's document. Its authors are the users who may take that step. */
-export const requireStepAuthor: RequireAuthor = async (deps, db, caller, id) => {
+export const requireStepAuthor: DocumentAuthorGuard = async (deps, db, caller, id) => {
   const row = orNotFound(await docketStepById(db, id))
   const {docket, allowed} = orNotFound(await findReadableDocket(db, caller.ability, row.docketId))
   const kind = findDocketStepKind(row.kind)
@@ -125,7 +131,7 @@ export const requireStepAuthor: RequireAuthor = async (deps, db, caller, id) => 
 }
 
 export const editableCoveringMemo: EditableDocument = {
-  name: coveringMemoName,
+  name: coveringMemoWordingKey,
   // The accused is not handed the memorandum, so it may name a witness.
   requireAuthor: async (...args) => ({...(await requireStepAuthor(...args)), checkText: () => []}),
   async draft(_, db, id) {

@@ -35,7 +35,7 @@ const maxTextLength = 20_000
  * number automatically.
  */
 const buildPaperQuestions = ({isOrder, letter}: StepKind) => ({
-  onDay: ask.day({label: 'paperRecord.field.doneOn', help: 'paperRecord.help.doneOn'}),
+  onDay: ask.dateQuestion({label: 'paperRecord.field.doneOn', help: 'paperRecord.help.doneOn'}),
   letter: (isOrder || !letter ? ask.text : ask.optionalText)(60, {width: 'medium'}),
   signer: ask.text(200, {label: 'paperRecord.field.signer'}),
 })
@@ -45,10 +45,12 @@ async function buildStepQuestions(kind: StepKind, at: DocketStepContext): Promis
   const isTyped = !at.fromPaper && !kind.takenFrom?.(at)
   return {
     ...(at.fromPaper && buildPaperQuestions(kind)),
-    ...(isTyped && !signed && {onDay: ask.day({first: formatDay(at.today, 'th', 'numeric')})}),
+    ...(isTyped && !signed && {onDay: ask.dateQuestion({first: formatDay(at.today, 'th', 'numeric')})}),
     ...(isTyped && letter && {letter: (letter === 'required' ? ask.text : ask.optionalText)(120, {width: 'medium'})}),
     ...(await kind.asks?.(at)),
-    ...(text && {words: (text === 'required' ? ask.lines : ask.optionalLines)(maxTextLength, {rows: 6})}),
+    ...(text && {
+      words: (text === 'required' ? ask.multilineTextQuestion : ask.optionalTextareaQuestion)(maxTextLength, {rows: 6}),
+    }),
   }
 }
 
@@ -65,7 +67,7 @@ export const questionsToFields = (asks: ask.StepQuestions, labels: string): Fiel
     ]),
   )
 
-const anyDay = ask.day({label: 'docket.field.onDay'})
+const anyDay = ask.dateQuestion({label: 'docket.field.onDay'})
 
 /** The date fields of a step's form for which a distant date needs confirmation, for use in the form's `adapt`. */
 export const stepDateFields = questionsToFields(
@@ -106,7 +108,7 @@ export async function restoreStepAnswers(
   const summary = readJson<StepSummary>(row.said)
   const answers = Object.entries(await buildStepQuestions(kind, at)).map(([name, each]) => {
     const value = summary.find(({label}) => label === getFieldLabelKey(kind, name, each))?.value
-    return [name, value === undefined ? (each.first ?? '') : ask.summaryValueToInput(each, value)]
+    return [name, value === undefined ? (each.first ?? '') : ask.stepSummaryToFormValue(each, value)]
   })
   return {...Object.fromEntries(answers), ...shared}
 }

@@ -7,7 +7,7 @@ import type {DocketStepTable} from '../docket/tables.ts'
 import {readStepDocument, type StepDocument} from './step.ts'
 
 /** The key that identifies an order's covering memorandum in the editor for document wording. */
-export const coveringMemoName = 'docket-memo'
+export const coveringMemoWordingKey = 'docket-memo'
 
 /**
  * Builds the body of a step's document in Mukda's default wording. Documents with the same `name` share one

@@ -3,7 +3,7 @@ import {conflict, invalid, notFound, readJson} from '#lib'
 import {invalidateAllAbilities} from '#services/accounts'
 import {submitForApproval, withdrawReturnedRequest} from '#services/approvals'
 import {archiveIssuedDocument, copyWording, loadBodyWithCustomWording} from '#services/documents'
-import {buildRecordingContext, markFromPaper, noteLateEntry} from '#services/from-paper'
+import {buildRecordingContext, logBackdatedActionForAuditors, markFromPaper} from '#services/from-paper'
 import {releaseExternalDocumentNumber} from '#services/registers'
 import type {RequestState, Upload} from '#web'
 import {docketSteps, listDocketStepRows} from '../docket/docket.store.ts'
@@ -12,7 +12,7 @@ import type {DocketStep, Dossier} from '../docket/dossier.ts'
 import {listDocketOfficeHolders} from '../docket/guard.store.ts'
 import {isBarredFromDocket, refreshDocketAccess} from '../docket/guard.ts'
 import {lockDocketForAction} from '../docket/lock.ts'
-import {listStepsAcrossRestarts} from '../docket/state.ts'
+import {listStepsIncludingEarlierProceedings} from '../docket/state.ts'
 import type {DocketStepTable} from '../docket/tables.ts'
 import {findDocketStepKind} from '../kinds.ts'
 import {findGovernorSubstitute} from '../power/commander.ts'
@@ -54,7 +54,7 @@ export const findStepAvailableDate = (kind: StepKind, now: DocketSnapshot, isDat
  * of a repeatable step.
  */
 export const countStepsTaken = (kind: StepKind, now: DocketSnapshot): number =>
-  listStepsAcrossRestarts(now, kind.kind).length
+  listStepsIncludingEarlierProceedings(now, kind.kind).length
 
 /**
  * Returns the accused whom a step concerns, or null for a step about the whole docket. `accusedId` may be null if there
@@ -111,7 +111,7 @@ export async function recordOrSubmitDocketStep(tx: Tx, deps: Deps, taken: TakeSt
     await markFromPaper(tx, deps, 'docket-step', record, mark, {
       power: await loadStepSigningPolicy(buildRecordingContext(tx, deps), kind, at, id),
     })
-  else if (!kind.takenFrom?.(at)) await noteLateEntry(tx, deps, 'docket-step', record, step.onDay)
+  else if (!kind.takenFrom?.(at)) await logBackdatedActionForAuditors(tx, deps, 'docket-step', record, step.onDay)
   if (step.isProposed && typeof body.replaces === 'string') await inheritWording(tx, at, id, body.replaces)
   if (step.isProposed) await submitStep(tx, deps, kind, id, at)
   else await applyStepEffects(tx, {...at, ...after}, id)
@@ -199,7 +199,7 @@ export async function applyStepEffects(tx: Tx, at: DocketStepContext, id: string
  * Returns true if the number of a step's document can be entered or corrected by hand. A number that the register
  * assigned automatically cannot.
  */
-export const canEnterStepNumber = ({state, kind, paper, details}: DocketStepTable): boolean =>
+export const canEditStepDocumentNumber = ({state, kind, paper, details}: DocketStepTable): boolean =>
   state === 'done' &&
   paper !== null &&
   Boolean(findDocketStepKind(kind)?.letter) &&
@@ -220,7 +220,8 @@ export async function recordStepDocumentNumber(
   const dossier = await lockDocketForAction(tx, docketId, findDocketStepKind(kind)?.by ?? 'edit')
   const row = await docketSteps.locked(tx, id, null, {docketId, state: 'done'})
   if (row.paper === null) throw notFound()
-  if (row.letter !== null && (reason === null || !canEnterStepNumber(row))) throw conflict('docket.problem.numbered')
+  if (row.letter !== null && (reason === null || !canEditStepDocumentNumber(row)))
+    throw conflict('docket.problem.numbered')
   if (findDocketStepKind(row.kind)?.isOrder) {
     const at = {...buildStepContext(tx, deps, dossier), today: row.onDay}
     await releaseExternalDocumentNumber(tx, docketStepSubject, id)

@@ -15,8 +15,8 @@ import type {AuthorisedDossier} from '../docket/lock.ts'
 import type {DocketStepTable} from '../docket/tables.ts'
 import {docketStepKinds, findDocketStepKind} from '../kinds.ts'
 import {buildAmendmentNotices, getStepPaperSigner, translateStepSummary} from './paper.ts'
-import {canEnterStepNumber, findStepAvailableDate, getStepAvailability} from './step.actions.ts'
-import {buildStepWordingLinks} from './step-author.ts'
+import {canEditStepDocumentNumber, findStepAvailableDate, getStepAvailability} from './step.actions.ts'
+import {buildStepDocumentEditLinks} from './step-author.ts'
 
 /** Returns a step's label, followed by the accused's name if the docket has several accused. */
 export function formatStepName(
@@ -66,7 +66,7 @@ function buildStepView(
   const path = docketStepPath(docket.id, id)
   const mayTake = allowed[findDocketStepKind(kind)?.by ?? 'edit']
   const again = appendQueryParam(newStepPath(docket.id, kind, accusedId), `from=${id}`)
-  const numbering = allowed.edit && canEnterStepNumber(row) ? `${path}/number` : null
+  const numbering = allowed.edit && canEditStepDocumentNumber(row) ? `${path}/number` : null
   const amendmentPath = (by: string) =>
     allowed.edit &&
     state === 'done' &&
@@ -124,7 +124,7 @@ export async function buildStepViews(
   const shown = await Promise.all(
     sorted.map(async (row) => ({
       ...buildStepView(opened, row, files.get(row.id) ?? [], noteOn, t),
-      reword: await buildStepWordingLinks(db, actor, opened, row),
+      reword: await buildStepDocumentEditLinks(db, actor, opened, row),
     })),
   )
   return {

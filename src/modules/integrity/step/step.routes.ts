@@ -7,7 +7,7 @@ import {showRetainedOrder} from '../disposal/destroyed.routes.ts'
 import {findReadableDocket} from '../docket/access.store.ts'
 import {docketStepById, docketSteps} from '../docket/docket.store.ts'
 import {appendQueryParam, docketPath, docketStepPath, newStepPath} from '../docket/docket.ts'
-import {canStillReadDocket, docketForms, redirectByDocketAccess} from '../docket/docket-form.ts'
+import {buildDocketRedirectOptions, canStillReadDocket, docketForms} from '../docket/docket-form.ts'
 import type {Dossier} from '../docket/dossier.ts'
 import {requireDocket} from '../docket/lock.ts'
 import {findDocketStepKind} from '../kinds.ts'
@@ -82,7 +82,7 @@ export function stepRoutes(router: Routes, deps: Deps): void {
       })
       return canStillReadDocket(tx, id)
     },
-    ...redirectByDocketAccess(({isProposed}: NewStepForm) => `docket.said.${isProposed ? 'proposed' : 'recorded'}`),
+    ...buildDocketRedirectOptions(({isProposed}: NewStepForm) => `docket.said.${isProposed ? 'proposed' : 'recorded'}`),
   })
   router.get(`${stepRoutePattern}/paper`, (ctx) => showDocument(ctx, deps))
 }

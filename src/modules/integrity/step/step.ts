@@ -1,7 +1,7 @@
 // A step kind defines when a docket step can be taken, the questions on its form, the document that it produces, and
 // its effects.
 import type {Ability, Deps, Reader, Tx} from '#core'
-import {type AcceptedBy, frozenJsonReader, type Message, type Problem} from '#lib'
+import {type AssertSchemaAccepts, createImmutableJsonReader, type Message, type Problem} from '#lib'
 import type {DocumentBody} from '#services/approvals'
 import type {Wording} from '#services/documents'
 import type {Day} from '#thai'
@@ -62,7 +62,7 @@ export type StepDocument = DocumentBody & {
   wording?: Wording
 }
 
-export const readStepDocument = frozenJsonReader<AcceptedBy<typeof stepDocumentSchema, StepDocument>>(
+export const readStepDocument = createImmutableJsonReader<AssertSchemaAccepts<typeof stepDocumentSchema, StepDocument>>(
   'step document',
   stepDocumentSchema,
 )
@@ -176,5 +176,5 @@ export const defineStepKind = <K extends DocketStepName, A extends StepQuestions
  * Returns 'next', meaning that the step is required now, if the condition is truthy, and otherwise false. For use in a
  * step kind's `when`.
  */
-export const markStepAsNextIf = (condition: unknown): 'next' | false => (condition ? 'next' : false)
+export const markStepAsRequiredIf = (condition: unknown): 'next' | false => (condition ? 'next' : false)
 export const markStepAsOptionalIf = (condition: unknown): 'possible' | false => (condition ? 'possible' : false)

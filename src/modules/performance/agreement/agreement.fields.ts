@@ -1,7 +1,7 @@
 // The form fields for drafting a performance agreement and setting its terms.
 import {field, type Input, type VersionedInput} from '#web'
 import {choice, optionalText} from '#web/fields'
-import {nonEmptyChoices} from '../forms.ts'
+import {requiredMultipleChoiceSchema} from '../forms.ts'
 import {reportingPeriodMonths, scoringScales} from '../framework/framework.ts'
 import {agreementKinds} from './agreement.ts'
 
@@ -33,7 +33,7 @@ export const agreementTermsFields = {
       options: (t) =>
         reportingPeriodMonths.map((months) => ({value: String(months), label: t('agreement.months', {months})})),
     },
-    nonEmptyChoices(reportingPeriodMonths.map(String)),
+    requiredMultipleChoiceSchema(reportingPeriodMonths.map(String)),
   ),
 }
 export type AgreementTerms = VersionedInput<typeof agreementTermsFields>

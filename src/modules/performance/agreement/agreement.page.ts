@@ -3,13 +3,13 @@ import type {Problem} from '#lib'
 import {decisionPath, decisionStateBadge, type PartySignature} from '#services/approvals'
 import {type PaperRecordTable, parseScanIds} from '#services/from-paper'
 import {type RecordTimeline, toHistoryViewModel} from '#services/history'
-import {confirmButton, fact, type PageReader, type Panel, pageHead} from '#web'
+import {confirmButton, fact, type PageViewerContext, type Panel, pageHead} from '#web'
 import type {ApprovalRequestWithAccess} from '../approval-requests.store.ts'
 import type {CascadeDeviation} from '../cascade/negotiation.ts'
 import {resultNoticePath} from '../closing/closing.ts'
 import {describeScoreSource} from '../dashboard/indicator-row.ts'
 import type {ScoredAgreement} from '../dashboard/scoring.ts'
-import {formatWeight, fullWeight} from '../decimal.ts'
+import {formatWeight, hundredPercentWeight} from '../decimal.ts'
 import {findUnadoptedFrameworkVersion, frameworkName, getFrameworkVersion} from '../framework/framework.ts'
 import {withAssessedFigures} from '../indicator/assessment.ts'
 import type {AgreementDraft} from '../indicator/indicator.actions.ts'
@@ -89,7 +89,7 @@ export type AgreementPageData = {
 }
 
 /** Builds the model of an agreement's page, `/agreements/:id`. */
-export function agreementPage(read: AgreementPageData, reader: PageReader) {
+export function agreementPage(read: AgreementPageData, reader: PageViewerContext) {
   const {row, draft, reports} = read
   const {ability, lang, t} = reader
   const path = agreementPath(row.id)
@@ -116,7 +116,7 @@ export function agreementPage(read: AgreementPageData, reader: PageReader) {
     deviations: read.deviations,
     indicators: buildIndicatorRows(read, writes, reader),
     total: formatWeight(sumIndicatorWeights(draft?.indicators ?? read.indicators)),
-    whole: sumIndicatorWeights(draft?.indicators ?? read.indicators) === fullWeight,
+    whole: sumIndicatorWeights(draft?.indicators ?? read.indicators) === hundredPercentWeight,
     dropped: read.indicators.filter(isIndicatorDropped).map(({id, name}) => ({name, href: indicatorPath(id)})),
     noIndicators: t(writes ? 'agreement.noIndicatorsTodo' : 'agreement.noIndicators'),
     reports: isAgreementInForce(row) ? reports.map((report) => buildAgreementReportRow(report, read, reader)) : [],
@@ -147,14 +147,14 @@ export function agreementPage(read: AgreementPageData, reader: PageReader) {
   }
 }
 
-type T = PageReader['t']
+type T = PageViewerContext['t']
 
 const openChange = ({changes}: AgreementPageData) =>
   changes.find(({state}) => state !== 'signed' && state !== 'withdrawn')
 
 const isHalfSigned = (read: AgreementPageData): boolean => (openChange(read) ?? read.row).state === 'half-signed'
 
-function buildMenu(read: AgreementPageData, drafts: boolean, {t, ability}: PageReader) {
+function buildMenu(read: AgreementPageData, drafts: boolean, {t, ability}: PageViewerContext) {
   const {row, draft} = read
   const isChangeUnsigned = Boolean(draft?.change) && can(ability, 'propose', 'Agreement', row)
   const isUnsigned = row.state === 'draft' && can(ability, 'propose', 'Agreement', row)
@@ -180,7 +180,7 @@ function buildMenu(read: AgreementPageData, drafts: boolean, {t, ability}: PageR
  * Builds a notice that the assessment framework on which the agreement is based changed during the fiscal year. No
  * notice is needed if the agreement, or an amendment to it, was signed after that change.
  */
-function buildFrameworkChangeNotice(read: AgreementPageData, drafts: boolean, {today, t}: PageReader) {
+function buildFrameworkChangeNotice(read: AgreementPageData, drafts: boolean, {today, t}: PageViewerContext) {
   const {row} = read
   const news = isAgreementInForce(row)
     ? findUnadoptedFrameworkVersion({...row, periods: parseAgreementPeriods(row)}, today)
@@ -225,7 +225,7 @@ function returnedNotice({draft, papers: [latest]}: AgreementPageData, t: T) {
 function buildMissingItemsNotice(
   {agreement, indicators}: AgreementDraft,
   {partyProblems}: AgreementPageData,
-  {t}: PageReader,
+  {t}: PageViewerContext,
 ) {
   const lacks = [
     ...partyProblems.map((each) => ({...each, id: null})),
@@ -245,7 +245,7 @@ const buildDifferenceView = ({kind, name, fields}: ReturnType<typeof compareAgre
   fields: kind === 'added' ? [] : fields,
 })
 
-function buildOpenChangeView(read: AgreementPageData, writes: boolean, {t}: PageReader) {
+function buildOpenChangeView(read: AgreementPageData, writes: boolean, {t}: PageViewerContext) {
   const change = openChange(read)
   if (!change) return null
   const {row, indicators} = read
@@ -270,7 +270,7 @@ function buildOpenChangeView(read: AgreementPageData, writes: boolean, {t}: Page
 function buildIndicatorRows(
   {row, draft, indicators, results, owners, baselines}: AgreementPageData,
   writes: boolean,
-  {t}: PageReader,
+  {t}: PageViewerContext,
 ) {
   const latest = new Map(results.map((each) => [each.indicatorId, withAssessedFigures(each)]))
   const shown = writes && draft ? draft.indicators : indicators
@@ -302,7 +302,7 @@ const listProxySignatures = (
 ): readonly PartySignature[] =>
   sides.filter(({lines: [name = '']}) => ![makerName, receiverName].includes(name.replace(/^\(|\)$/g, '')))
 
-function buildAgreementFacts({row, sides}: AgreementPageData, {t}: PageReader) {
+function buildAgreementFacts({row, sides}: AgreementPageData, {t}: PageViewerContext) {
   const long = (day: string | null) => (day === null ? null : t('agreement.signedOn', {day}))
   const {citation} = getFrameworkVersion(row.framework, row.fiscalYear)
   const signers = getAgreementSigners(row, sides)

@@ -8,13 +8,13 @@ import {loadTimeline} from '#services/history'
 import {applyListSortAndGrouping, listRoutes} from '#services/lists'
 import {fiscalYearOf} from '#thai'
 import {
+  buildUnfinishedWorkLinks,
   type Ctx,
   formGroup,
   getPageReader,
-  linksToOpenWork,
-  loadEarlierWorkCard,
+  loadPriorYearBacklogCard,
   loadRecordPanels,
-  type PageReader,
+  type PageViewerContext,
   parseQueryParams,
   type Routes,
   show,
@@ -50,7 +50,7 @@ import {
   isPersonalAgreementLevel,
 } from './agreement.ts'
 import {agreementFilterStates, agreementsPage} from './agreements.page.ts'
-import {agreementsSource} from './agreements.source.ts'
+import {createAgreementListSource} from './agreements.source.ts'
 import {listAgreementChanges} from './change.store.ts'
 import {loadRequestedAgreement} from './load-agreement.routes.ts'
 import {createAgreementPartyFinder} from './parties.ts'
@@ -116,7 +116,7 @@ async function loadAgreements(ctx: Ctx, deps: Deps) {
   }
   const place = idPattern.test(after) ? after : null
   const agreed = await listAgreementYears(deps.db, ability)
-  const list = await applyListSortAndGrouping(ctx, agreementsSource(deps.db, reader, filter), {pageSize})
+  const list = await applyListSortAndGrouping(ctx, createAgreementListSource(deps.db, reader, filter), {pageSize})
   const found =
     list.rows ??
     (agreed.includes(filter.fiscalYear)
@@ -141,17 +141,17 @@ async function loadAgreements(ctx: Ctx, deps: Deps) {
     ? await findAgreementClosingUrl(deps.db, ability, filter.fiscalYear)
     : null
   const page = agreementsPage(data, reader)
-  const quickFilters = linksToOpenWork(open.waiting, open.earlier)
+  const quickFilters = buildUnfinishedWorkLinks(open.waiting, open.earlier)
   return list.complete({...page, years: list.keptIn(page.years), ...open, quickFilters, closing})
 }
 
-const loadOutstandingWork = async ({db}: Deps, year: number, reader: PageReader) => ({
+const loadOutstandingWork = async ({db}: Deps, year: number, reader: PageViewerContext) => ({
   waiting: await buildPendingReportsList(
     db,
     reader,
     canSome(reader.ability, 'report', 'Agreement') ? 'report' : 'read',
   ),
-  earlier: await loadEarlierWorkCard(year, reader, async () =>
+  earlier: await loadPriorYearBacklogCard(year, reader, async () =>
     (await listEarlierUnsignedAgreements(db, reader.ability, year)).map((row) => ({
       label: agreementTitle(row),
       note: reader.t(`agreement.state.${row.state}`),

@@ -5,14 +5,14 @@ import {
   entity,
   lockRow,
   type Reader,
-  type RecordBatch,
+  type RecordBatchSelector,
   readBatch,
   readInBatches,
   visible,
   type Writer,
 } from '#core'
 import {conflict, readJson} from '#lib'
-import {fiscalYearEndSql, leftService, unitNameOn} from '#modules/personnel'
+import {fiscalYearEndSql, leftServiceStatus, unitNameOn} from '#modules/personnel'
 import {authoredRequestsCondition} from '#services/approvals'
 import {maxOpenItems} from '#web'
 import {frameworkName} from '../framework/framework.ts'
@@ -185,7 +185,7 @@ export const manageableAgreementRequestsCondition = (_: Reader, ability: Ability
     and ${visible(ability, 'propose', agreementSubject, 'agreement')}
     and (${authoredRequestsCondition(ability)} or not exists (select 1 from account join official on official.id = account.official_id
       where account.id = decision.proposed_by and official.id = agreement.official_id
-      and account.closed_at is null and official.status <> ${leftService})))`
+      and account.closed_at is null and official.status <> ${leftServiceStatus})))`
 
 /**
  * Loads a batch of agreements for the compliance check. It omits cancelled agreements, drafts whose fiscal year has not
@@ -193,7 +193,7 @@ export const manageableAgreementRequestsCondition = (_: Reader, ability: Ability
  */
 export function loadAgreementsForRuleCheck(
   db: Reader,
-  which: RecordBatch,
+  which: RecordBatchSelector,
   {begun, past}: {begun: number; past: boolean},
 ): Promise<AgreementWithUnitName[]> {
   const rows = db

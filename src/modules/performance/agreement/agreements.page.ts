@@ -1,13 +1,13 @@
 import {canSome} from '#core'
 import {fiscalYearOf} from '#thai'
-import {buildPager, formModel, type PageReader, type PageReaderWithActor, pageHead, withQuery} from '#web'
+import {buildPager, formModel, type PageReaderWithActor, type PageViewerContext, pageHead, withQuery} from '#web'
 import {listAgreementScoreNotes} from '../dashboard/indicator-row.ts'
 import type {ScoredAgreement} from '../dashboard/scoring.ts'
 import {buildAgreementYearTabs} from '../dashboard/year-context.ts'
 import {formatScore} from '../decimal.ts'
 import {agreementFrameworks, frameworkName} from '../framework/framework.ts'
 import {formatOutdatedReportWarning} from '../report/outdated.ts'
-import {formatWeightNotDue} from '../report/report.ts'
+import {formatIndicatorWeightNotDue} from '../report/report.ts'
 import type {AgreementState} from '../tables.ts'
 import type {AgreementFilter, AgreementWithUnitName} from './agreement.store.ts'
 import {agreementPath, agreementStatusBadge, agreementsPath, renewalPath} from './agreement.ts'
@@ -47,7 +47,7 @@ export function agreementsPage(
   const scoreCell = (found: ScoredAgreement | undefined) => ({
     score: formatOptionalScore(found?.score),
     period: formatReportingPeriod(found?.scorePeriod ?? undefined, t),
-    notDue: formatWeightNotDue(found?.notDue ?? 0, t),
+    notDue: formatIndicatorWeightNotDue(found?.notDue ?? 0, t),
     outdated: found?.outdated ? formatOutdatedReportWarning(found.outdated, t) : null,
     scoreNotes: found ? listAgreementScoreNotes(found, t) : [],
   })
@@ -106,10 +106,10 @@ export function agreementsPage(
 export const formatOptionalScore = (score: number | null | undefined): string | null =>
   score === null || score === undefined ? null : formatScore(score)
 
-export const formatReportingPeriod = (months: number | undefined, t: PageReader['t']): string | null =>
+export const formatReportingPeriod = (months: number | undefined, t: PageViewerContext['t']): string | null =>
   months === undefined ? null : t('agreement.months', {months})
 
-const filterFields = ({framework, state}: AgreementFilter, {lang, t}: PageReader) => {
+const filterFields = ({framework, state}: AgreementFilter, {lang, t}: PageViewerContext) => {
   const one = {kind: 'select', blank: 'list.all', optional: true} as const
   const ofFramework = agreementFrameworks.map(({framework: value}) => ({value, label: frameworkName(value, lang)}))
   const ofState = agreementFilterStates.map((value) => ({value, label: t(`agreement.state.${value}`)}))

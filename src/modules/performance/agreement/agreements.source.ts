@@ -2,7 +2,7 @@
 import type {Reader} from '#core'
 import {pluckIds} from '#lib'
 import {type ListSource, splitRowsIntoBatches} from '#services/lists'
-import type {PageReader} from '#web'
+import type {PageViewerContext} from '#web'
 import {scoreAgreements} from '../dashboard/scoring.ts'
 import {loadAgreementScoringData} from '../dashboard/year.store.ts'
 import {frameworkName} from '../framework/framework.ts'
@@ -12,7 +12,11 @@ import {agreementFilterStates} from './agreements.page.ts'
 /** `latestScore` is calculated only when the list is sorted by it. */
 type Row = AgreementWithUnitName & {latestScore?: number | null}
 
-export function agreementsSource(db: Reader, reader: PageReader, filter: AgreementFilter): ListSource<Row> {
+export function createAgreementListSource(
+  db: Reader,
+  reader: PageViewerContext,
+  filter: AgreementFilter,
+): ListSource<Row> {
   const {ability, lang, today, t} = reader
   async function withScores(rows: AgreementWithUnitName[]): Promise<Row[]> {
     const scores = new Map<string, number | null>()

@@ -23,7 +23,7 @@ import {buildAgreementEdition, compareAgreementEditions, getEditionAfterChange} 
 import {canManageAgreementPaperRecord} from './from-paper.actions.ts'
 import {chooseAgreementSigningRoute} from './parties.ts'
 import {undoAgreementChange} from './signed-change.actions.ts'
-import {loadReceiverSigningPolicy, recordMakerPaperSignature} from './signer.actions.ts'
+import {loadAgreementCountersigningPolicy, recordMakerPaperSignature} from './signer.actions.ts'
 import {recordOutsideSignature, validateAgreementComplete} from './signing.actions.ts'
 
 /**
@@ -118,7 +118,7 @@ export const agreementChangeOnPaperHandler: OnPaperHandler = {
   label: 'agreement.changeFromPaper.act',
   subject: agreementSubject,
   async power(typing, on) {
-    const power = await loadReceiverSigningPolicy(typing, on)
+    const power = await loadAgreementCountersigningPolicy(typing, on)
     // The person who signed this change for the office must not also sign as the receiving party. Look that person up
     // separately, because the office may have had a new head since the original agreement was signed.
     const name = on.partId && (await findAgreementPaperSigner(typing.db, on.subjectId, on.partId, 'maker'))

@@ -1,7 +1,7 @@
 // What a new edition of an agreement changes: its scale and periods, and indicators that are added, dropped, or given
 // other weights or targets.
 import type {Translate} from '#core'
-import {type AcceptedBy, frozenJsonReader} from '#lib'
+import {type AssertSchemaAccepts, createImmutableJsonReader} from '#lib'
 import {formatIndicatorNumber, formatWeight} from '../decimal.ts'
 import type {AgreementScale} from '../framework/framework.ts'
 import {isIndicatorDropped} from '../indicator/indicator.ts'
@@ -19,8 +19,8 @@ import {agreementEditionSchema} from './agreement-edition.schema.ts'
 /** The part of an agreement that a change may touch. `periods` are in months. */
 export type AgreementEdition = {scale: AgreementScale; periods: number[]; indicators: IndicatorTable[]}
 
-type ReadAgreementEdition = (json: string) => AcceptedBy<typeof agreementEditionSchema, AgreementEdition>
-export const readAgreementEdition = frozenJsonReader(
+type ReadAgreementEdition = (json: string) => AssertSchemaAccepts<typeof agreementEditionSchema, AgreementEdition>
+export const readAgreementEdition = createImmutableJsonReader(
   'agreement edition',
   agreementEditionSchema,
 ) as ReadAgreementEdition

@@ -2,7 +2,7 @@
 // archived text is the text that the signers read.
 import {type Ability, can} from '#core'
 import {forbidden} from '#lib'
-import {buildBodyFromStandardWording, type DocumentBlock, type RequireAuthor} from '#services/documents'
+import {buildBodyFromStandardWording, type DocumentAuthorGuard, type DocumentBlock} from '#services/documents'
 import {fiscalYearEnd, fiscalYearStart, formatDay} from '#thai'
 import {frameworkName} from '../framework/framework.ts'
 import type {AgreementTable} from '../tables.ts'
@@ -43,7 +43,7 @@ export const buildAgreementClauses = (row: AgreementTable, indicators: DocumentB
 export const mayRewordAgreement = (ability: Ability, row: AgreementTable): boolean =>
   can(ability, 'propose', agreementSubject, {...row, officialId: null})
 
-export const requireAgreementAuthor: RequireAuthor = async (_, db, {ability}, id) => {
+export const requireAgreementAuthor: DocumentAuthorGuard = async (_, db, {ability}, id) => {
   const row = await agreements.require(db, ability, id, 'propose')
   if (!mayRewordAgreement(ability, row)) throw forbidden()
   const record = {subject: agreementSubject, subjectId: id, unitId: row.unitId}

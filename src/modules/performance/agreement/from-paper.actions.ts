@@ -28,7 +28,7 @@ import {listAgreementChanges} from './change.store.ts'
 import {buildAgreementEdition} from './change.ts'
 import {chooseAgreementSigningRoute, createAgreementPartyFinder} from './parties.ts'
 import {rescoreAgreementResults} from './signed-change.actions.ts'
-import {loadReceiverSigningPolicy, recordMakerPaperSignature} from './signer.actions.ts'
+import {loadAgreementCountersigningPolicy, recordMakerPaperSignature} from './signer.actions.ts'
 import {recordOutsideSignature, validateAgreementComplete} from './signing.actions.ts'
 
 /**
@@ -106,7 +106,7 @@ export const canManageAgreementPaperRecord: NonNullable<OnPaperHandler['mayKeep'
 export const agreementOnPaperHandler: OnPaperHandler = {
   label: 'agreement.fromPaper.act',
   subject: agreementSubject,
-  power: loadReceiverSigningPolicy,
+  power: loadAgreementCountersigningPolicy,
   mayKeep: canManageAgreementPaperRecord,
   async correct(tx, entry, facts, deps) {
     const row = await agreements.locked(tx, entry.subjectId, null)

@@ -12,11 +12,11 @@ import {
   type UnitDirectory,
 } from '#modules/personnel'
 import {
+  type ApprovalRouteTemplate,
   buildSignatureBlockLines,
   formatOfficePosition,
   listEligibleSigners,
   loadOfficeNames,
-  type RouteTemplate,
 } from '#services/approvals'
 import {bangkokDay, type Day, fiscalYearEnd, fiscalYearStart, isSameName} from '#thai'
 import {getFrameworkVersion} from '../framework/framework.ts'
@@ -212,7 +212,7 @@ const signatureStep = (office: Office) => ({office, kind: 'signature' as const})
  * The approval routes for signing an agreement. An official signs their own agreement by submitting it, so that
  * signature is not a step in any route.
  */
-export const agreementSigningRoutes: [RouteTemplate, ...RouteTemplate[]] = [
+export const agreementSigningRoutes: [ApprovalRouteTemplate, ...ApprovalRouteTemplate[]] = [
   {
     id: 'unit-head-governor',
     label: 'agreement.route.governor',

@@ -7,13 +7,13 @@ import {buildSigningPolicyForOffices, createApprovalSigningPolicyLoader} from '#
 import {archiveIssuedDocument} from '#services/documents'
 import {
   buildRecordingContext,
-  type DocumentInterests,
+  type DocumentInterestedParties,
   identifySigner,
   listPaperEntries,
-  noteSignature,
   type PaperEntryTarget,
   type PersonIdentity,
-  type RecordingContext,
+  recordSignatureWithoutPageNotice,
+  type SignerCheckContext,
   type SigningPolicy,
   withdrawSignatures,
 } from '#services/from-paper'
@@ -28,7 +28,7 @@ import {agreementChanges, listAgreementChanges} from './change.store.ts'
 
 const offices = {outside: [], governor: ['governor'], head: ['unit-head', 'head-of-office']} as const
 
-async function loadAgreementWithMakers({db}: RecordingContext, id: string) {
+async function loadAgreementWithMakers({db}: SignerCheckContext, id: string) {
   const row = orNotFound(await agreementById(db, id))
   const makers: PersonIdentity[] = row.officialId
     ? await listOfficialIdsAndNames(db, [row.officialId])
@@ -42,15 +42,15 @@ async function loadAgreementWithMakers({db}: RecordingContext, id: string) {
  * agreement.
  */
 export async function loadAgreementConflictsOfInterest(
-  typing: RecordingContext,
+  typing: SignerCheckContext,
   id: string,
-): Promise<DocumentInterests> {
+): Promise<DocumentInterestedParties> {
   const row = await loadAgreementWithMakers(typing, id)
   return hasExternalReceiver(row) ? {} : {concerned: row.makers}
 }
 
-export async function loadReceiverSigningPolicy(
-  typing: RecordingContext,
+export async function loadAgreementCountersigningPolicy(
+  typing: SignerCheckContext,
   {subjectId}: PaperEntryTarget,
 ): Promise<SigningPolicy> {
   const {framework, fiscalYear, unitId, makers} = await loadAgreementWithMakers(typing, subjectId)
@@ -67,8 +67,8 @@ export async function loadReceiverSigningPolicy(
 }
 
 /** Returns who may sign on paper as an agreement's responsible party. The same person signs its reports. */
-export async function loadMakerSigningPolicy(
-  typing: RecordingContext,
+export async function loadResponsiblePartySigningPolicy(
+  typing: SignerCheckContext,
   {subjectId}: PaperEntryTarget,
 ): Promise<SigningPolicy> {
   const {level, unitId, officialId, makers} = await loadAgreementWithMakers(typing, subjectId)
@@ -98,11 +98,18 @@ export async function recordMakerPaperSignature(
   const typing = buildRecordingContext(tx, deps)
   const on = {subjectId: row.id, unitId: row.unitId, ...(change && {partId: change.partId})}
   const name = change?.name ?? (await loadAgreementWithMakers(typing, row.id)).makers[0]?.name ?? row.makerName
-  const power = await loadMakerSigningPolicy(typing, on)
+  const power = await loadResponsiblePartySigningPolicy(typing, on)
   const {holder, problem} = await identifySigner(typing, power, name, doneOn)
   const key = change ? 'agreement.changeFromPaper.makerPowerless' : 'agreement.fromPaper.makerPowerless'
   if (problem) throw invalidField(field, key, {name, day: doneOn})
-  await noteSignature(tx, deps, 'agreement-made', on, {doneOn, signer: name, paperNumber: null}, {power, holder})
+  await recordSignatureWithoutPageNotice(
+    tx,
+    deps,
+    'agreement-made',
+    on,
+    {doneOn, signer: name, paperNumber: null},
+    {power, holder},
+  )
 }
 
 type ReceiverSignature = {receiverName: string; signedOn: Day}
@@ -112,7 +119,7 @@ type ReceiverSignature = {receiverName: string; signedOn: Day}
  * of the agreement.
  * @throws Refusal invalid.
  */
-export async function recordReceiverPaperSignature(
+export async function recordReceivingPartyPaperSignature(
   tx: Tx,
   deps: Deps,
   row: AgreementTable,
@@ -122,7 +129,7 @@ export async function recordReceiverPaperSignature(
   const on = {subjectId: row.id, unitId: row.unitId, partId}
   const paper = {doneOn: input.signedOn, signer: input.receiverName, paperNumber: null}
   await withdrawSignatures(tx, on)
-  await noteSignature(tx, deps, 'agreement-signed', on, paper, {field: 'receiverName'})
+  await recordSignatureWithoutPageNotice(tx, deps, 'agreement-signed', on, paper, {field: 'receiverName'})
 }
 
 type Signature = {receiverName: string | null; signedOn: Day; reason: string}
@@ -131,7 +138,11 @@ type Signature = {receiverName: string | null; signedOn: Day; reason: string}
  * Checks that the agreement or change has an external party's signature that can be corrected directly.
  * @throws Refusal conflict if it has none, or if it was recorded from paper.
  */
-export async function requireOutsideSignature(db: Reader, row: AgreementTable, change?: AgreementChangeTable) {
+export async function requireCorrectableExternalSignature(
+  db: Reader,
+  row: AgreementTable,
+  change?: AgreementChangeTable,
+) {
   if (!hasExternalReceiver(row) || (change ?? row).state !== 'signed')
     throw conflict('agreement.outsideCorrection.none')
   const marks = await listPaperEntries(db, {subject: agreementSubject, id: row.id})
@@ -150,12 +161,12 @@ export function getFullySignedDate({today}: Tx, makerSignedOn: Day | null, signe
 
 export const agreementSignatureCorrection = agreements.correction({
   action: 'propose',
-  guard: requireOutsideSignature,
+  guard: requireCorrectableExternalSignature,
   async apply(tx, row, input: Signature & {receiverName: string}, {deps}) {
     const {receiverName, signedOn: receiverSignedOn, reason} = input
     const signedOn = getFullySignedDate(tx, row.makerSignedOn, receiverSignedOn)
     await agreements.change(tx, row, {receiverName, receiverSignedOn, signedOn}, 'signature-corrected', {reason})
-    await recordReceiverPaperSignature(tx, deps, row, row.id, input)
+    await recordReceivingPartyPaperSignature(tx, deps, row, row.id, input)
     const latest = (await listAgreementChanges(tx.db, row.id)).find(({state}) => state === 'signed')
     await archiveIssuedDocument(tx, deps, agreementDocumentTemplate, row.id, {
       on: latest?.signedOn ?? signedOn,
@@ -172,14 +183,14 @@ export const agreementSignatureCorrection = agreements.correction({
 export const agreementChangeSignatureCorrection = agreementChanges.correction({
   parent: (tx, id) => agreements.lockForUpdate(tx, id, 'propose', null),
   async apply(tx, change, input: Signature, {deps, parent: row}) {
-    await requireOutsideSignature(tx.db, row, change)
+    await requireCorrectableExternalSignature(tx.db, row, change)
     const signedOn = getFullySignedDate(tx, change.makerSignedOn, input.signedOn)
     await agreementChanges.change(tx, change, {signedOn}, 'signature-corrected', {
       unitId: row.unitId,
       reason: input.reason,
     })
     const receiverName = input.receiverName ?? (await findAgreementPaperSigner(tx.db, row.id, change.id))
-    if (receiverName) await recordReceiverPaperSignature(tx, deps, row, change.id, {...input, receiverName})
+    if (receiverName) await recordReceivingPartyPaperSignature(tx, deps, row, change.id, {...input, receiverName})
     if (change.edition === row.edition)
       await archiveIssuedDocument(tx, deps, agreementDocumentTemplate, row.id, {
         on: signedOn,

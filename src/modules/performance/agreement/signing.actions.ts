@@ -30,7 +30,7 @@ import {
 } from './change.ts'
 import {type AgreementParty, chooseAgreementSigningRoute, createAgreementPartyFinder} from './parties.ts'
 import {applySignedAgreementChange, undoAgreementChange} from './signed-change.actions.ts'
-import {getFullySignedDate, recordMakerPaperSignature, recordReceiverPaperSignature} from './signer.actions.ts'
+import {getFullySignedDate, recordMakerPaperSignature, recordReceivingPartyPaperSignature} from './signer.actions.ts'
 
 const thai = translator('th')
 
@@ -235,7 +235,7 @@ export async function recordOutsideSignature(
  * `recordOutsideSignature`, this also validates and logs the signature as one made on paper. Use it when the signature
  * is entered through its own form.
  */
-export async function recordCheckedOutsideSignature(
+export async function validateAndRecordOutsideSignature(
   tx: Tx,
   deps: Deps,
   id: string,
@@ -243,5 +243,5 @@ export async function recordCheckedOutsideSignature(
 ) {
   const change = await findOpenAgreementChange(tx.db, id)
   await recordOutsideSignature(tx, id, input)
-  await recordReceiverPaperSignature(tx, deps, await agreements.locked(tx, id, null), change?.id ?? id, input)
+  await recordReceivingPartyPaperSignature(tx, deps, await agreements.locked(tx, id, null), change?.id ?? id, input)
 }

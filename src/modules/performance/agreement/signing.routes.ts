@@ -14,7 +14,7 @@ import {buildDraftLinksNotice} from '#services/documents'
 import {storeFile} from '#services/files'
 import {createSignerSuggestions} from '#services/from-paper'
 import type {Day} from '#thai'
-import {type Ctx, correctionForm, correctionReason, field, formGroup, loadEntry, type Routes} from '#web'
+import {type Ctx, correctionForm, correctionReason, createChildEntryLoader, field, formGroup, type Routes} from '#web'
 import {buildFieldError} from '#web/fields'
 import {loadCascadeDeviations} from '../cascade/negotiation.store.ts'
 import {describeCascadeDeviation} from '../cascade/negotiation.ts'
@@ -41,9 +41,9 @@ import {loadAgreementForAction, loadAgreementWithDraft} from './load-agreement.r
 import {
   agreementChangeSignatureCorrection,
   agreementSignatureCorrection,
-  requireOutsideSignature,
+  requireCorrectableExternalSignature,
 } from './signer.actions.ts'
-import {proposeAgreement, recordCheckedOutsideSignature} from './signing.actions.ts'
+import {proposeAgreement, validateAndRecordOutsideSignature} from './signing.actions.ts'
 
 const agreementRoutePattern = agreementPath(':id')
 const scan = field.file({optional: true, accept: buildAcceptAttribute()})
@@ -173,7 +173,7 @@ export function agreementSigningFormRoutes(router: Routes, deps: Deps): void {
     values: ({receiverName}) => ({receiverName}),
     version: (row) => row.version,
     async run(tx, row, input, {version, ctx}) {
-      await recordCheckedOutsideSignature(tx, deps, row.id, {...input, version})
+      await validateAndRecordOutsideSignature(tx, deps, row.id, {...input, version})
       await storeScans(tx, row, ctx)
     },
     flash: 'agreement.said.signed',
@@ -185,12 +185,12 @@ export function agreementSigningFormRoutes(router: Routes, deps: Deps): void {
     fields: {receiverName: field.text(255), signedOn: field.actDay(), reason: correctionReason},
     values: ({receiverName, receiverSignedOn}) => ({receiverName, signedOn: receiverSignedOn}),
   })
-  const loadChange = loadEntry(deps, proposable, listAgreementChanges, 'change')
+  const loadChange = createChildEntryLoader(deps, proposable, listAgreementChanges, 'change')
   form('outsideCorrection', {
     path: `${agreementRoutePattern}/changes/:change/signature/correction`,
     load: loadChange,
     ...correctionForm(deps, agreementChangeSignatureCorrection),
-    requireOpen: (row) => requireOutsideSignature(deps.db, row, row.entry),
+    requireOpen: (row) => requireCorrectableExternalSignature(deps.db, row, row.entry),
     fields: {receiverName: field.text(255, {optional: true}), signedOn: field.actDay(), reason: correctionReason},
     values: async ({id, entry}) => ({
       receiverName: await findAgreementPaperSigner(deps.db, id, entry.id),

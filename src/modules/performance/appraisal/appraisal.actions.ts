@@ -18,7 +18,7 @@ import type {
 import {
   deleteAppraisalReviews,
   hasUnreleasedResults,
-  listAppraisalShares,
+  listAppraisalSegments,
   markReviewedResultsReleased,
 } from './appraisal.store.ts'
 import {appraisalSubject, listReversibleAppraisalSteps, type ReversibleAppraisalStep} from './appraisal.ts'
@@ -67,7 +67,7 @@ export async function recordReviewOnPaper(tx: Tx, deps: Deps, id: string, input:
   if (input.on > tx.today) throw invalidField('on', 'appraisal.problem.notYet')
   const round = await roundById(tx.db, form.roundId)
   if (round && input.on < round.endsOn) throw invalidField('on', 'appraisal.problem.beforeEnd', {day: round.endsOn})
-  const last = (await listAppraisalShares(tx.db, id)).at(-1)
+  const last = (await listAppraisalSegments(tx.db, id)).at(-1)
   if (round && last) {
     // Attribute the review to the superior in office on its date, even if the appraisal has since passed to a
     // successor.
@@ -218,7 +218,7 @@ export async function revertAppraisalStep(
   }
   if (step === 'scores')
     return appraisalResultEntity.tell(tx, form, 'share-reopened', {
-      ...(await resetAppraisalScores(tx, form, await listAppraisalShares(tx.db, id))),
+      ...(await resetAppraisalScores(tx, form, await listAppraisalSegments(tx.db, id))),
       reason,
     })
   await deleteAppraisalReviews(tx.db, id)

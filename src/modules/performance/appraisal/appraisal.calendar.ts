@@ -1,11 +1,11 @@
 import {type Caller, canSome, type Deps} from '#core'
 import type {CalendarEntry, CalendarRange} from '#services/calendar'
 import {appraisalsPath} from '../round/round.ts'
-import {appraisalShareSubject, appraisalSubject, appraisalsToAssessPath, appraisalsToReviewPath} from './appraisal.ts'
+import {appraisalSegmentSubject, appraisalSubject, appraisalsToAssessPath, appraisalsToReviewPath} from './appraisal.ts'
 import {
+  countAppraisalSegmentsAwaitingAssessor,
+  countAppraisalSegmentsAwaitingOfficial,
   countPendingAppraisals,
-  countSharesAwaitingAssessor,
-  countSharesAwaitingOfficial,
   type PendingAppraisalCount,
 } from './tasks.store.ts'
 
@@ -18,10 +18,12 @@ export async function listAppraisalCalendarEntries(
   {to}: CalendarRange,
 ): Promise<CalendarEntry[]> {
   const {ability, actor} = caller
-  const assessed = canSome(ability, 'self-assess', appraisalShareSubject)
+  const assessed = canSome(ability, 'self-assess', appraisalSegmentSubject)
   const [ofOthers, own, toReview, toAcknowledge] = await Promise.all([
-    canSome(ability, 'assess', appraisalShareSubject) ? countSharesAwaitingAssessor(db, ability, to) : undefined,
-    assessed ? countSharesAwaitingOfficial(db, caller, to) : undefined,
+    canSome(ability, 'assess', appraisalSegmentSubject)
+      ? countAppraisalSegmentsAwaitingAssessor(db, ability, to)
+      : undefined,
+    assessed ? countAppraisalSegmentsAwaitingOfficial(db, caller, to) : undefined,
     canSome(ability, 'review', appraisalSubject) ? countPendingAppraisals(db, ability, 'review') : undefined,
     assessed ? countPendingAppraisals(db, ability, 'acknowledge') : undefined,
   ])

@@ -1,7 +1,7 @@
 import {type Action, can} from '#core'
 import {type RecordTimeline, toHistoryViewModel} from '#services/history'
 import {bangkokDay, formatDay, fullName} from '#thai'
-import {confirmButton, fact, type PageReader, pageHead} from '#web'
+import {confirmButton, fact, type PageViewerContext, pageHead} from '#web'
 import {appraisalSteps, getAppraisalStepDueDate, getPendingAppraisalStep} from '../calibration/step.ts'
 import {formatWeight} from '../decimal.ts'
 import {appraisalsPath, formatAppraisalRoundName, roundPath} from '../round/round.ts'
@@ -16,7 +16,7 @@ import {
   listReversibleAppraisalSteps,
 } from './appraisal.ts'
 import {
-  buildAppraisalShareCard,
+  buildAppraisalSegmentCard,
   formatAppraisalScore,
   formatSuperiorName,
   type OfficialAndUnitNames,
@@ -26,7 +26,7 @@ import type {
   AppraisalGrievanceTable,
   AppraisalItemTable,
   AppraisalReviewTable,
-  AppraisalShareTable,
+  AppraisalSegmentTable,
   AppraisalTable,
 } from './tables.ts'
 
@@ -39,7 +39,7 @@ const stages = [first, 'self', ...others] as const
 type Stage = (typeof stages)[number]
 
 /** Returns an appraisal's current stage, or null if it is complete. */
-function getCurrentStage({state}: AppraisalRow, shares: readonly AppraisalShareTable[]): Stage | null {
+function getCurrentStage({state}: AppraisalRow, shares: readonly AppraisalSegmentTable[]): Stage | null {
   const step = getPendingAppraisalStep(
     state,
     shares.some((share) => share.state === 'agreeing'),
@@ -48,7 +48,7 @@ function getCurrentStage({state}: AppraisalRow, shares: readonly AppraisalShareT
   return step === 'score' && waits ? 'self' : step
 }
 
-function buildStages(form: AppraisalRow, shares: readonly AppraisalShareTable[], {t}: PageReader) {
+function buildStages(form: AppraisalRow, shares: readonly AppraisalSegmentTable[], {t}: PageViewerContext) {
   const place = getCurrentStage(form, shares)
   const at = place === null ? stages.length : stages.indexOf(place)
   const isSelfAssessed = shares.every(({selfAssessedAt}) => selfAssessedAt !== null)
@@ -62,14 +62,14 @@ function buildStages(form: AppraisalRow, shares: readonly AppraisalShareTable[],
   }))
 }
 
-export const appraisalStatusBadge = ({state}: Pick<AppraisalTable, 'state'>, {t}: Pick<PageReader, 't'>) => ({
+export const appraisalStatusBadge = ({state}: Pick<AppraisalTable, 'state'>, {t}: Pick<PageViewerContext, 't'>) => ({
   tone: appraisalStateTones[state],
   label: t(`appraisal.state.${state}`),
 })
 
 export type AppraisalContent = {
   form: AppraisalRow
-  shares: readonly AppraisalShareTable[]
+  shares: readonly AppraisalSegmentTable[]
   items: readonly AppraisalItemTable[]
   reviews: readonly AppraisalReviewTable[]
   development: readonly AppraisalDevelopmentTable[]
@@ -79,13 +79,13 @@ export type AppraisalContent = {
 
 export type AppraisalPageData = AppraisalContent & {history: RecordTimeline}
 
-export const buildAppraisalCrumbs = (form: AppraisalRow, reader: Pick<PageReader, 't'>) => [
+export const buildAppraisalCrumbs = (form: AppraisalRow, reader: Pick<PageViewerContext, 't'>) => [
   {label: reader.t('appraisalRound.many'), href: appraisalsPath},
   {label: formatAppraisalRoundName({...form, number: form.roundNumber}, reader), href: roundPath(form.roundId)},
 ]
 
 /** Builds the model of an appraisal's page, `/appraisals/:id`. The result is included only if the user may see it. */
-export function appraisalPage(read: AppraisalPageData, reader: PageReader) {
+export function appraisalPage(read: AppraisalPageData, reader: PageViewerContext) {
   const {form, shares, reviews, development, grievances, history} = read
   const {ability, lang, t} = reader
   const path = appraisalFormPath(form.id)
@@ -93,7 +93,7 @@ export function appraisalPage(read: AppraisalPageData, reader: PageReader) {
   const canSeeResult = can(ability, 'read', appraisalResultSubject, form)
   const develops = may('develop')
   const day = (of: string) => formatDay(of, lang, 'long')
-  const cards = shares.map((share) => buildAppraisalShareCard(share, shares.length, read, canSeeResult, reader))
+  const cards = shares.map((share) => buildAppraisalSegmentCard(share, shares.length, read, canSeeResult, reader))
   return {
     ...pageHead(fullName(form), ...buildAppraisalCrumbs(form, reader)),
     status: isImportedAppraisal(form)
@@ -182,13 +182,13 @@ export function appraisalPage(read: AppraisalPageData, reader: PageReader) {
 export function getAppraisalReviewerName(
   {step, onPaper, recordedByName}: AppraisalReviewTable,
   {form, names}: Pick<AppraisalContent, 'form' | 'names'>,
-  reader: Pick<PageReader, 't'>,
+  reader: Pick<PageViewerContext, 't'>,
 ): string {
   if (onPaper === 0) return recordedByName
   return formatSuperiorName(form[`${step}Id`], form[`${step}Office`], names, reader) ?? recordedByName
 }
 
-const buildResultTiles = (form: AppraisalRow, {t}: PageReader) => ({
+const buildResultTiles = (form: AppraisalRow, {t}: PageViewerContext) => ({
   grade: form.grade,
   tiles: (['resultsScore', 'behaviourScore', 'score'] as const).map((name) => ({
     label: t(`appraisal.field.${name}`),
@@ -204,7 +204,7 @@ const buildResultTiles = (form: AppraisalRow, {t}: PageReader) => ({
   })),
 })
 
-const acknowledgeButton = ({version}: AppraisalRow, path: string, {t}: PageReader) =>
+const acknowledgeButton = ({version}: AppraisalRow, path: string, {t}: PageViewerContext) =>
   confirmButton(
     {
       action: `${path}/acknowledgement`,
@@ -216,7 +216,7 @@ const acknowledgeButton = ({version}: AppraisalRow, path: string, {t}: PageReade
     t,
   )
 
-function buildAppraisalFacts({form, names}: AppraisalPageData, reader: PageReader) {
+function buildAppraisalFacts({form, names}: AppraisalPageData, reader: PageViewerContext) {
   const {lang, t} = reader
   const day = (of: string | null) => of && formatDay(of, lang, 'long')
   const {assessorId, assessorOffice, reviewerId, reviewerOffice, upperId, upperOffice} = form

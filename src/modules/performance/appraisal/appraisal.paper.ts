@@ -9,7 +9,7 @@ import {getRoundScheme} from '../round/round.ts'
 import {type AppraisalContent, getAppraisalReviewerName} from './appraisal.page.ts'
 import {appraisalFormPath, appraisalResultSubject} from './appraisal.ts'
 import {formatAppraisalScore, formatSuperiorName} from './share-card.page.ts'
-import type {AppraisalItemTable, AppraisalShareTable} from './tables.ts'
+import type {AppraisalItemTable, AppraisalSegmentTable} from './tables.ts'
 
 const thai = {t: translator('th')}
 const empty = '-'
@@ -75,7 +75,7 @@ export function appraisalDocument(
   }
 }
 
-const buildItemTables = ({id}: AppraisalShareTable, items: readonly AppraisalItemTable[], canSeeResult: boolean) =>
+const buildItemTables = ({id}: AppraisalSegmentTable, items: readonly AppraisalItemTable[], canSeeResult: boolean) =>
   (['result', 'competency'] as const).map((kind) => ({
     title: thai.t(`appraisal.part.${kind}`),
     rows: items

@@ -15,13 +15,13 @@ import {
   listAppraisalGrievances,
   listAppraisalItems,
   listAppraisalReviews,
-  listAppraisalShares,
+  listAppraisalSegments,
   loadOfficialAndUnitNames,
 } from './appraisal.store.ts'
 import {
   appraisalFormPath,
   appraisalResultSubject,
-  appraisalShareSubject,
+  appraisalSegmentSubject,
   appraisalSubject,
   appraisalsToAssessPath,
   appraisalsToReviewPath,
@@ -30,7 +30,7 @@ import {
 } from './appraisal.ts'
 import {appraisalFormRoutes, loadRequestedAppraisal} from './appraisal-form.routes.ts'
 import {appraisalsToAssessPage, appraisalsToReviewPage, buildNextAppraiseeLink} from './tasks.page.ts'
-import {findNextShareToAssess, listAppraisalsToReview, listSharesToAssess} from './tasks.store.ts'
+import {findNextAppraisalSegmentToAssess, listAppraisalSegmentsToAssess, listAppraisalsToReview} from './tasks.store.ts'
 
 const appraisalRoutePattern = appraisalFormPath(':id')
 
@@ -80,7 +80,7 @@ async function showAppraisal(ctx: Ctx, deps: Deps): Promise<void> {
   )
   const reader = getPageReader(ctx, deps)
   const following = buildNextAppraiseeLink(
-    await findNextShareToAssess(deps.db, reader.ability, content.shares, reader.today),
+    await findNextAppraisalSegmentToAssess(deps.db, reader.ability, content.shares, reader.today),
   )
   show(ctx, deps, 'performance/appraisal/show', {...appraisalPage(content, reader), panels, following})
 }
@@ -88,7 +88,7 @@ async function showAppraisal(ctx: Ctx, deps: Deps): Promise<void> {
 /** Loads the appraisal identified in the URL with its segments, items, reviews, development needs and grievances. */
 async function loadAppraisalContent(ctx: Ctx, deps: Deps): Promise<AppraisalContent> {
   const form = await loadRequestedAppraisal(ctx, deps)
-  const shares = await listAppraisalShares(deps.db, form.id)
+  const shares = await listAppraisalSegments(deps.db, form.id)
   const people = [form.assessorId, form.reviewerId, form.upperId, ...shares.map(({assessorId}) => assessorId)]
   const units = shares.map(({unitId}) => unitId)
   const whole = {
@@ -133,9 +133,9 @@ const readPageCursor = (ctx: Ctx): string | null => {
 
 async function loadAssessments(ctx: Ctx, deps: Deps) {
   const reader = getPageReader(ctx, deps)
-  if (!canSome(reader.ability, 'assess', appraisalShareSubject)) throw forbidden()
+  if (!canSome(reader.ability, 'assess', appraisalSegmentSubject)) throw forbidden()
   const params = {done: parseQueryParams(ctx).show === 'done', after: readPageCursor(ctx)}
-  const rows = await listSharesToAssess(deps.db, reader.ability, params)
+  const rows = await listAppraisalSegmentsToAssess(deps.db, reader.ability, params)
   return appraisalsToAssessPage(rows, params, reader)
 }
 

@@ -6,7 +6,7 @@ import type {
   AppraisalGrievanceTable,
   AppraisalItemTable,
   AppraisalReviewTable,
-  AppraisalShareTable,
+  AppraisalSegmentTable,
 } from './tables.ts'
 
 export const selectAppraisalsWithNames = (db: Reader) =>
@@ -32,12 +32,12 @@ export const findVisibleAppraisal = (db: Reader, ability: Ability, id: string): 
 export const appraisalById = (db: Reader, id: string): Promise<AppraisalRow | undefined> =>
   selectAppraisalsWithNames(db).where('appraisal.id', '=', id).executeTakeFirst()
 
-export const findVisibleAppraisalShare = (
+export const findVisibleAppraisalSegment = (
   db: Reader,
   ability: Ability,
   appraisalId: string,
   id: string,
-): Promise<AppraisalShareTable | undefined> =>
+): Promise<AppraisalSegmentTable | undefined> =>
   db
     .selectFrom('appraisalShare')
     .selectAll()
@@ -47,7 +47,7 @@ export const findVisibleAppraisalShare = (
     .executeTakeFirst()
 
 /** Lists the segments (shares) of an appraisal, earliest first. */
-export const listAppraisalShares = (db: Reader, appraisalId: string): Promise<AppraisalShareTable[]> =>
+export const listAppraisalSegments = (db: Reader, appraisalId: string): Promise<AppraisalSegmentTable[]> =>
   db
     .selectFrom('appraisalShare')
     .selectAll()

@@ -1,19 +1,19 @@
 import {canSome} from '#core'
-import {includeItemIfSingle, type ReadTasks, type Task} from '#services/tasks'
+import {buildTaskItemsIfSingle, type ReadTasks, type Task} from '#services/tasks'
 import {appraisalReminderTasks} from '../calibration/progress/index.ts'
 import {appraisalsPath, roundPath, roundSubject} from '../round/round.ts'
 import {countReleasableResults} from './appraisal.store.ts'
 import {
-  appraisalSharePath,
-  appraisalShareSubject,
+  appraisalSegmentPath,
+  appraisalSegmentSubject,
   appraisalSubject,
   appraisalsToAssessPath,
   appraisalsToReviewPath,
 } from './appraisal.ts'
 import {
+  countAppraisalSegmentsAwaitingAssessor,
+  countAppraisalSegmentsAwaitingOfficial,
   countPendingAppraisals,
-  countSharesAwaitingAssessor,
-  countSharesAwaitingOfficial,
   type PendingAppraisalCount,
 } from './tasks.store.ts'
 
@@ -34,23 +34,23 @@ export const appraisalTasks: ReadTasks = async (deps, caller) => {
     hasCalendarEntry: name !== 'tell',
     ...(sole &&
       ownForm &&
-      includeItemIfSingle(count, {
+      buildTaskItemsIfSingle(count, {
         about: {key: 'appraisal.tile.round', values: {number: sole.number, year: sole.fiscalYear}},
-        form: `${appraisalSharePath(sole)}/${ownForm}`,
+        form: `${appraisalSegmentPath(sole)}/${ownForm}`,
       })),
   })
-  const assesses = canSome(ability, 'assess', appraisalShareSubject)
-  const assessed = canSome(ability, 'self-assess', appraisalShareSubject)
+  const assesses = canSome(ability, 'assess', appraisalSegmentSubject)
+  const assessed = canSome(ability, 'self-assess', appraisalSegmentSubject)
   const tasks = await Promise.all([
     assesses &&
-      countSharesAwaitingAssessor(db, ability, today).then(({agreeing, ended}) => [
+      countAppraisalSegmentsAwaitingAssessor(db, ability, today).then(({agreeing, ended}) => [
         task('agree', agreeing, appraisalsToAssessPath),
         task('score', ended, appraisalsToAssessPath),
       ]),
     canSome(ability, 'review', appraisalSubject) &&
       countPendingAppraisals(db, ability, 'review').then((waiting) => task('review', waiting, appraisalsToReviewPath)),
     assessed &&
-      countSharesAwaitingOfficial(db, caller, today).then(({agreeing, ended}) => [
+      countAppraisalSegmentsAwaitingOfficial(db, caller, today).then(({agreeing, ended}) => [
         task('write', agreeing, appraisalsPath, 'indicators'),
         task('self', ended, appraisalsPath, 'self-assessment'),
       ]),

@@ -1,6 +1,6 @@
 // The URL paths, permission subjects and statuses of an official's appraisal.
 import {idPattern} from '#lib'
-import type {AppraisalShareTable, AppraisalState, AppraisalTable} from './tables.ts'
+import type {AppraisalSegmentTable, AppraisalState, AppraisalTable} from './tables.ts'
 
 export const syncAppraisalsJob = 'performance.follow-officials'
 
@@ -12,7 +12,7 @@ export const appraisalsToReviewPath = `${appraisalFormsPath}/to-review`
 /** The URL path at which a reviewer agrees to several appraisals at once. */
 export const bulkAppraisalReviewPath = `${appraisalsToReviewPath}/agreement`
 export const appraisalFormPath = (id: string): string => `${appraisalFormsPath}/${id}`
-export const appraisalSharePath = ({appraisalId, id}: Pick<AppraisalShareTable, 'appraisalId' | 'id'>): string =>
+export const appraisalSegmentPath = ({appraisalId, id}: Pick<AppraisalSegmentTable, 'appraisalId' | 'id'>): string =>
   `${appraisalFormPath(appraisalId)}/shares/${id}`
 
 export const appraisalSubject = 'Appraisal'
@@ -21,7 +21,7 @@ export const appraisalSubject = 'Appraisal'
  * see the scores.
  */
 export const appraisalResultSubject = 'AppraisalResult'
-export const appraisalShareSubject = 'AppraisalShare'
+export const appraisalSegmentSubject = 'AppraisalShare'
 export const grievanceSubject = 'AppraisalGrievance'
 
 type Progress = Pick<AppraisalTable, 'state' | 'acknowledgedOn' | 'resultsScore' | 'behaviourScore'>

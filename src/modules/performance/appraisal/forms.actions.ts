@@ -10,10 +10,10 @@ import {parseRoundCompetencies, roundPath} from '../round/round.ts'
 import {createAppraisalsJob, isImportedAppraisal} from './appraisal.ts'
 import {
   type AppraisedOfficial,
-  deleteAppraisalShares,
+  deleteAppraisalSegments,
   insertAppraisals,
   listOfficialsToAppraise,
-  listRoundAppraisalShares,
+  listRoundAppraisalSegments,
   listRoundAppraisals,
   loadIndicatorsByOwner,
   loadOverlappingAppraisalCheck,
@@ -23,14 +23,14 @@ import {listRoundUnitIds, loadHierarchyWithSuccessors} from './hierarchy.store.t
 import {
   type AppraisalCreationContext,
   buildNewAppraisal,
-  buildNewAppraisalShare,
+  buildNewAppraisalSegment,
   resolveAppraisalSuperiors,
 } from './new-form.ts'
-import {appraisalForms, appraisalShares} from './records.store.ts'
+import {appraisalForms, appraisalSegments} from './records.store.ts'
 import {type AppraisalSegment, calculateAppraisalSegments} from './shares.ts'
 import {reassignAppraisalsToSuccessors} from './succession.actions.ts'
 import {type AppraisalSuperior, findAssessorCycles} from './superiors.ts'
-import type {AppraisalRoundTable, AppraisalShareTable, AppraisalTable} from './tables.ts'
+import type {AppraisalRoundTable, AppraisalSegmentTable, AppraisalTable} from './tables.ts'
 
 /**
  * Schedules the job that creates the appraisals of an announced round.
@@ -111,10 +111,10 @@ async function syncRoundWithRegister(
     by: tx.actor.name,
   }
   const known = new Map((await listRoundAppraisals(tx.db, round.id)).map((form) => [form.officialId, form]))
-  const stored = Map.groupBy(await listRoundAppraisalShares(tx.db, round.id), ({appraisalId}) => appraisalId)
+  const stored = Map.groupBy(await listRoundAppraisalSegments(tx.db, round.id), ({appraisalId}) => appraisalId)
   const isElsewhere = await loadOverlappingAppraisalCheck(tx.db, round)
   const fresh: NewAppraisalRows = {forms: [], shares: [], items: []}
-  const add = (parts: ReturnType<typeof buildNewAppraisalShare>[]) => {
+  const add = (parts: ReturnType<typeof buildNewAppraisalSegment>[]) => {
     fresh.shares.push(...parts.map(({row}) => row))
     for (const {items} of parts) fresh.items.push(...items)
   }
@@ -154,11 +154,15 @@ function clearCircularAssessors(shares: ReadonlyMap<string, AppraisalSegment[]>)
 type AppraisalSyncInput = {
   person: AppraisedOfficial
   form: AppraisalTable
-  stored: AppraisalShareTable[]
+  stored: AppraisalSegmentTable[]
   wanted: AppraisalSegment[]
 }
 
-const getAssignedAssessor = ({assigned, assessorId, assessorOffice}: AppraisalShareTable): AppraisalSuperior | null => {
+const getAssignedAssessor = ({
+  assigned,
+  assessorId,
+  assessorOffice,
+}: AppraisalSegmentTable): AppraisalSuperior | null => {
   if (assigned === 0) return null
   if (assessorId !== null) return {officialId: assessorId, office: null}
   return assessorOffice === null ? null : {officialId: null, office: assessorOffice}
@@ -192,14 +196,14 @@ async function syncAppraisal(
   })
   const added = pairs.filter(({row}) => row === null)
   if (changes.length + added.length + left.length === 0) return null
-  for (const {row, next} of changes) await appraisalShares.update(tx, row, next)
-  await deleteAppraisalShares(tx.db, pluckIds(left))
+  for (const {row, next} of changes) await appraisalSegments.update(tx, row, next)
+  await deleteAppraisalSegments(tx.db, pluckIds(left))
   const lastRow = pairs.at(-1)?.row ?? null
   const places = resolveAppraisalSuperiors(context.house, person.id, last, lastRow && getAssignedAssessor(lastRow))
   const {positionTitle, positionLevel} = person
   await appraisalForms.update(tx, form, {...places, unitId: last.unitId, positionTitle, positionLevel})
   const highest = Math.max(0, ...stored.map(({number}) => number))
-  return added.map(({share}, at) => buildNewAppraisalShare(context, person, form.id, share, highest + at + 1))
+  return added.map(({share}, at) => buildNewAppraisalSegment(context, person, form.id, share, highest + at + 1))
 }
 
 const noSuperior = {officialId: null, office: null}

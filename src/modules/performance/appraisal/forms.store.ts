@@ -2,8 +2,8 @@
 import {inBatches, insertMany, type Reader, type Writer} from '#core'
 import {withAssessedFigures} from '../indicator/assessment.ts'
 import {listOutdatedReports} from '../report/report.store.ts'
-import type {AppraisalShareData} from './share.page.ts'
-import type {AppraisalItemTable, AppraisalShareTable, AppraisalTable} from './tables.ts'
+import type {AppraisalSegmentData} from './share.page.ts'
+import type {AppraisalItemTable, AppraisalSegmentTable, AppraisalTable} from './tables.ts'
 
 export type AppraisedOfficial = {
   id: string
@@ -59,7 +59,7 @@ export async function loadOverlappingAppraisalCheck(db: Reader, {id, startsOn, e
   return (officialId: string): boolean => isUnknown || appraised.has(officialId)
 }
 
-export const listRoundAppraisalShares = (db: Reader, roundId: string): Promise<AppraisalShareTable[]> =>
+export const listRoundAppraisalSegments = (db: Reader, roundId: string): Promise<AppraisalSegmentTable[]> =>
   db
     .selectFrom('appraisalShare')
     .innerJoin('appraisal', 'appraisal.id', 'appraisalShare.appraisalId')
@@ -104,7 +104,7 @@ export async function loadIndicatorsByOwner(
   return Map.groupBy(owned, ({officialId}) => officialId)
 }
 
-export type NewAppraisalRows = {forms: AppraisalTable[]; shares: AppraisalShareTable[]; items: AppraisalItemTable[]}
+export type NewAppraisalRows = {forms: AppraisalTable[]; shares: AppraisalSegmentTable[]; items: AppraisalItemTable[]}
 
 export async function insertAppraisals(db: Writer, {forms, shares, items}: NewAppraisalRows): Promise<void> {
   await insertMany(db, 'appraisal', forms)
@@ -112,7 +112,7 @@ export async function insertAppraisals(db: Writer, {forms, shares, items}: NewAp
   await insertMany(db, 'appraisalItem', items)
 }
 
-export async function deleteAppraisalShares(db: Writer, ids: string[]): Promise<void> {
+export async function deleteAppraisalSegments(db: Writer, ids: string[]): Promise<void> {
   await inBatches(ids, (batch) => db.deleteFrom('appraisalItem').where('shareId', 'in', batch).execute())
   await inBatches(ids, (batch) => db.deleteFrom('appraisalShare').where('id', 'in', batch).execute())
 }
@@ -127,7 +127,7 @@ const scoreToLevelDivisor = 1000
  * Loads each indicator's level, in hundredths, from the latest submitted agreement report whose period ends within the
  * round. The level is null if the result is outdated, has no data or is not due yet.
  */
-export async function loadReportedLevels(db: Reader, {form, items}: AppraisalShareData) {
+export async function loadReportedIndicatorLevels(db: Reader, {form, items}: AppraisalSegmentData) {
   const indicatorIds = ['', ...items.flatMap(({indicatorId}) => indicatorId ?? [])]
   const rows = await db
     .selectFrom('indicatorResult')

@@ -13,7 +13,7 @@ import {
   listReportingLineUnits,
   listSuperiorsInOffice,
 } from './superiors.ts'
-import type {AppraisalItemTable, AppraisalRoundTable, AppraisalShareTable, AppraisalTable} from './tables.ts'
+import type {AppraisalItemTable, AppraisalRoundTable, AppraisalSegmentTable, AppraisalTable} from './tables.ts'
 
 /** The data that is shared when creating all appraisals of a round. */
 export type AppraisalCreationContext = {
@@ -100,10 +100,10 @@ export function buildNewAppraisal(
     recordedByName: by,
     version: 1,
   }
-  return {form, parts: shares.map((share, at) => buildNewAppraisalShare(context, person, form.id, share, at + 1))}
+  return {form, parts: shares.map((share, at) => buildNewAppraisalSegment(context, person, form.id, share, at + 1))}
 }
 
-export function buildNewAppraisalShare(
+export function buildNewAppraisalSegment(
   context: AppraisalCreationContext,
   person: AppraisedOfficial,
   appraisalId: string,
@@ -111,7 +111,7 @@ export function buildNewAppraisalShare(
   number: number,
 ) {
   const {assessor, ...times} = share
-  const row: AppraisalShareTable = {
+  const row: AppraisalSegmentTable = {
     id: newId(),
     appraisalId,
     roundId: context.round.id,
@@ -142,7 +142,7 @@ export function buildNewAppraisalShare(
 function buildItems(
   {competencies, house, indicators}: AppraisalCreationContext,
   person: AppraisedOfficial,
-  share: AppraisalShareTable,
+  share: AppraisalSegmentTable,
 ) {
   const offices = listReportingLineUnits(house, share.unitId)
   const owned = (indicators.get(person.id) ?? []).filter(({unitId}) => offices.includes(unitId))

@@ -63,7 +63,7 @@ const period = ['startsOn', 'endsOn', 'days'] as const
 const assessor = ['assessorId', 'assessorOffice', 'assigned'] as const
 const scored = ['state', 'scoredAt', 'scoredByName', 'onPaper'] as const
 
-export const appraisalShares = withEvents('appraisalShare', {
+export const appraisalSegments = withEvents('appraisalShare', {
   ...ofResult,
   own: ['version'],
   say: scores,

@@ -1,7 +1,7 @@
 // Scores as whole numbers, in hundredths of a percent. Every step is rounded half up, as on the printed form, so that
 // adding up a form by hand gives the same result.
-import {fullWeight, multiplyDivideRounded} from '../decimal.ts'
-import type {AppraisalItemTable, AppraisalShareTable, AppraisalTable} from './tables.ts'
+import {hundredPercentWeight, multiplyDivideRounded} from '../decimal.ts'
+import type {AppraisalItemTable, AppraisalSegmentTable, AppraisalTable} from './tables.ts'
 
 /** The highest level that an item can be given, 5.00, in hundredths. */
 export const maxAppraisalLevel = 500
@@ -21,7 +21,7 @@ export function calculateAppraisalPartScore(items: readonly ScoredItem[]): numbe
   )
 }
 
-type ShareScores = Pick<AppraisalShareTable, 'days' | 'resultsScore' | 'behaviourScore'>
+type ShareScores = Pick<AppraisalSegmentTable, 'days' | 'resultsScore' | 'behaviourScore'>
 
 /**
  * Averages one part's score over an appraisal's segments, weighted by their days. Returns null until every segment is
@@ -49,7 +49,7 @@ export function calculateAppraisalScores(
   const score =
     resultsScore === null || behaviourScore === null
       ? null
-      : multiplyDivideRounded(resultsScore * resultsWeight + behaviourScore * behaviourWeight, 1, fullWeight)
+      : multiplyDivideRounded(resultsScore * resultsWeight + behaviourScore * behaviourWeight, 1, hundredPercentWeight)
   return {resultsScore, behaviourScore, score}
 }
 
@@ -67,7 +67,7 @@ export const findGradeForScore = (score: number, bands: readonly {grade: string;
 export function normaliseWeights(weights: readonly number[]): number[] {
   const sum = weights.reduce((total, weight) => total + weight, 0)
   if (sum === 0) return weights.map(() => 0)
-  const shares = weights.map((weight) => Math.floor((weight * fullWeight) / sum))
-  let left = fullWeight - shares.reduce((total, share) => total + share, 0)
+  const shares = weights.map((weight) => Math.floor((weight * hundredPercentWeight) / sum))
+  let left = hundredPercentWeight - shares.reduce((total, share) => total + share, 0)
   return shares.map((share) => (left-- > 0 ? share + 1 : share))
 }

@@ -1,21 +1,21 @@
 // Shows one appraisal segment (share) as a card, with its indicators, scores, comments and the actions available to the
 // user.
 import {type Action, can, type Office} from '#core'
-import type {PageReader} from '#web'
+import type {PageViewerContext} from '#web'
 import {confirmButton} from '#web'
 import {formatDecimal, formatWeight} from '../decimal.ts'
 import type {AppraisalRow} from './appraisal.store.ts'
-import {appraisalSharePath, appraisalShareSubject, appraisalSubject} from './appraisal.ts'
-import type {AppraisalItemTable, AppraisalShareTable} from './tables.ts'
+import {appraisalSegmentPath, appraisalSegmentSubject, appraisalSubject} from './appraisal.ts'
+import type {AppraisalItemTable, AppraisalSegmentTable} from './tables.ts'
 
 /**
  * Returns a segment's status as used in message keys. The extra status `self-assessed` means that the official has
  * finished the self-assessment.
  */
-export const getAppraisalShareStatusKey = ({
+export const getAppraisalSegmentStatusKey = ({
   state,
   selfAssessedAt,
-}: Pick<AppraisalShareTable, 'state' | 'selfAssessedAt'>): string =>
+}: Pick<AppraisalSegmentTable, 'state' | 'selfAssessedAt'>): string =>
   state === 'under-way' && selfAssessedAt !== null ? 'self-assessed' : state
 
 /** A level or score with two decimals, as on the printed form. */
@@ -32,24 +32,24 @@ export const formatSuperiorName = (
   id: string | null,
   office: Office | null,
   names: OfficialAndUnitNames,
-  {t}: Pick<PageReader, 't'>,
+  {t}: Pick<PageViewerContext, 't'>,
 ) => (id !== null ? (names.get(id) ?? null) : office && t(`decision.office.${office}`))
 
 /**
  * Builds the card of an appraisal segment. `count` is the appraisal's number of segments, and `canSeeScores` says
  * whether the user may see the appraiser's scores and comments.
  */
-export function buildAppraisalShareCard(
-  share: AppraisalShareTable,
+export function buildAppraisalSegmentCard(
+  share: AppraisalSegmentTable,
   count: number,
   {form, items, names}: {form: AppraisalRow; items: readonly AppraisalItemTable[]; names: OfficialAndUnitNames},
   canSeeScores: boolean,
-  reader: PageReader,
+  reader: PageViewerContext,
 ) {
   const {ability, t} = reader
-  const path = appraisalSharePath(share)
+  const path = appraisalSegmentPath(share)
   const own = items.filter(({shareId}) => shareId === share.id)
-  const may = (action: Action<'AppraisalShare'>) => can(ability, action, appraisalShareSubject, share)
+  const may = (action: Action<'AppraisalShare'>) => can(ability, action, appraisalSegmentSubject, share)
   const isScored = share.state === 'scored'
   const writes = may('assess') || (may('self-assess') && share.state === 'agreeing')
   const fromPaper = may('transcribe') && !may('assess') && !isScored
@@ -64,7 +64,7 @@ export function buildAppraisalShareCard(
     }),
     badge: {
       tone: isScored ? 'good' : share.state === 'agreeing' ? 'attention' : 'info',
-      label: t(`appraisal.share.state.${getAppraisalShareStatusKey(share)}`),
+      label: t(`appraisal.share.state.${getAppraisalSegmentStatusKey(share)}`),
     },
     recorded:
       share.onPaper === 1 && share.scoredByName !== null

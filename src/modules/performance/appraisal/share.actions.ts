@@ -8,18 +8,18 @@ import {parseRatingBands} from '../round/round.ts'
 import {
   deleteAppraisalItems,
   deleteAppraisalReviews,
-  findVisibleAppraisalShare,
+  findVisibleAppraisalSegment,
   insertAppraisalItems,
   listAppraisalItems,
-  listAppraisalShares,
+  listAppraisalSegments,
   updateAppraisalItem,
 } from './appraisal.store.ts'
-import {appraisalShareSubject, appraisalSubject} from './appraisal.ts'
-import {appraisalForms, appraisalResultEntity, appraisalShares} from './records.store.ts'
+import {appraisalSegmentSubject, appraisalSubject} from './appraisal.ts'
+import {appraisalForms, appraisalResultEntity, appraisalSegments} from './records.store.ts'
 import {calculateAppraisalPartScore, calculateAppraisalScores, findGradeForScore} from './score.ts'
-import type {AppraisalItemTable, AppraisalShareTable, AppraisalTable} from './tables.ts'
+import type {AppraisalItemTable, AppraisalSegmentTable, AppraisalTable} from './tables.ts'
 
-export type AppraisalShareRef = {appraisalId: string; shareId: string}
+export type AppraisalSegmentRef = {appraisalId: string; shareId: string}
 
 /**
  * The input for a segment's indicators, in order, with weights that add up to 100%. `agreed` is true if the appraiser
@@ -38,7 +38,7 @@ type LevelsInput = {
   version: number
 }
 
-type LockedShare = {form: AppraisalTable; share: AppraisalShareTable; items: AppraisalItemTable[]}
+type LockedShare = {form: AppraisalTable; share: AppraisalSegmentTable; items: AppraisalItemTable[]}
 
 /**
  * Locks an appraisal and loads one of its segments for editing. The user needs permission for one of `actions`.
@@ -46,15 +46,15 @@ type LockedShare = {form: AppraisalTable; share: AppraisalShareTable; items: App
  */
 async function lockShare(
   tx: Tx,
-  {appraisalId, shareId}: AppraisalShareRef,
+  {appraisalId, shareId}: AppraisalSegmentRef,
   version: number,
   ...actions: Action<'AppraisalShare'>[]
 ): Promise<LockedShare> {
-  if (!(await findVisibleAppraisalShare(tx.db, tx.ability, appraisalId, shareId))) throw notFound()
+  if (!(await findVisibleAppraisalSegment(tx.db, tx.ability, appraisalId, shareId))) throw notFound()
   const form = await appraisalForms.locked(tx, appraisalId, null)
-  const share = (await listAppraisalShares(tx.db, appraisalId)).find(({id}) => id === shareId)
+  const share = (await listAppraisalSegments(tx.db, appraisalId)).find(({id}) => id === shareId)
   if (!share) throw notFound()
-  if (!actions.some((action) => can(tx.ability, action, appraisalShareSubject, share))) throw forbidden()
+  if (!actions.some((action) => can(tx.ability, action, appraisalSegmentSubject, share))) throw forbidden()
   if (isFromPaper(tx, share) && (await isOwnFile(tx, form.officialId))) throw forbidden()
   assertUnchanged(share, version)
   if (share.state === 'scored') throw conflict('appraisal.problem.scored')
@@ -65,8 +65,8 @@ async function lockShare(
  * Returns true if the user is HR recording what the appraiser signed on the printed form. The audit trail marks such
  * entries as recorded from paper.
  */
-const isFromPaper = ({ability}: Tx, share: AppraisalShareTable) =>
-  !can(ability, 'assess', appraisalShareSubject, share) && can(ability, 'transcribe', appraisalShareSubject, share)
+const isFromPaper = ({ability}: Tx, share: AppraisalSegmentTable) =>
+  !can(ability, 'assess', appraisalSegmentSubject, share) && can(ability, 'transcribe', appraisalSegmentSubject, share)
 
 /**
  * Saves the indicators of a segment. The official and the appraiser can both edit them until the appraiser finalises
@@ -75,12 +75,12 @@ const isFromPaper = ({ability}: Tx, share: AppraisalShareTable) =>
  */
 export async function saveAppraisalIndicators(
   tx: Tx,
-  place: AppraisalShareRef,
+  place: AppraisalSegmentRef,
   {indicators, agreed, version}: IndicatorsInput,
 ): Promise<void> {
   const {form, share, items} = await lockShare(tx, place, version, 'assess', 'transcribe', 'self-assess')
   const fromPaper = isFromPaper(tx, share)
-  const assesses = fromPaper || can(tx.ability, 'assess', appraisalShareSubject, share)
+  const assesses = fromPaper || can(tx.ability, 'assess', appraisalSegmentSubject, share)
   if (!assesses && share.state !== 'agreeing') throw conflict('appraisal.problem.settled')
   const old = items.filter(({kind}) => kind === 'result')
   const rows = indicators.map((indicator, at): AppraisalItemTable => {
@@ -106,7 +106,7 @@ export async function saveAppraisalIndicators(
   const before = textOf(old)
   const after = textOf(rows)
   const verb = state === share.state ? 'indicators-written' : `indicators-agreed${fromPaper ? '-on-paper' : ''}`
-  await appraisalShares.change(tx, share, {state}, verb, {
+  await appraisalSegments.change(tx, share, {state}, verb, {
     ...appraisalEventOptions(form),
     ...(before !== after && {before: {indicators: before}, after: {indicators: after}}),
   })
@@ -119,12 +119,16 @@ export async function saveAppraisalIndicators(
 const appraisalEventOptions = ({unitId}: AppraisalTable) => ({subject: appraisalSubject, unitId})
 
 /** Records how the official rates their own work. @throws Refusal conflict: the indicators are not settled yet */
-export async function saveAppraisalSelfAssessment(tx: Tx, place: AppraisalShareRef, input: LevelsInput): Promise<void> {
+export async function saveAppraisalSelfAssessment(
+  tx: Tx,
+  place: AppraisalSegmentRef,
+  input: LevelsInput,
+): Promise<void> {
   const {form, share} = await lockShare(tx, place, input.version, 'self-assess')
   if (share.state === 'agreeing') throw conflict('appraisal.problem.notAgreed')
   for (const {id, level} of input.levels) await updateAppraisalItem(tx.db, id, {selfScore: level})
   const own = {selfComment: input.comment, selfAssessedAt: input.finished ? tx.now : null}
-  await appraisalShares.change(
+  await appraisalSegments.change(
     tx,
     share,
     own,
@@ -138,7 +142,7 @@ export async function saveAppraisalSelfAssessment(tx: Tx, place: AppraisalShareR
  * appraisal to the reviewer.
  * @throws Refusal conflict if the indicators are not finalised or the segment's period has not ended.
  */
-export async function scoreAppraisalShare(tx: Tx, place: AppraisalShareRef, input: LevelsInput): Promise<void> {
+export async function scoreAppraisalSegment(tx: Tx, place: AppraisalSegmentRef, input: LevelsInput): Promise<void> {
   const {form, share, items} = await lockShare(tx, place, input.version, 'assess', 'transcribe')
   if (share.state === 'agreeing') throw conflict('appraisal.problem.notAgreed')
   if (input.finished && share.endsOn > tx.today) throw conflict('appraisal.problem.notOver')
@@ -153,14 +157,14 @@ export async function scoreAppraisalShare(tx: Tx, place: AppraisalShareRef, inpu
   const ended = {scoredAt: tx.now, scoredByName: tx.actor.name, onPaper: fromPaper ? 1 : 0}
   const changes = {...scores, comment: input.comment, ...(input.finished ? {state: 'scored' as const, ...ended} : {})}
   const verb = input.finished ? `share-scored${fromPaper ? '-on-paper' : ''}` : 'scores-written'
-  const after = {from: share.startsOn, to: share.endsOn, ...appraisalShares.fieldsOf(scores)}
-  await appraisalShares.change(tx, share, changes, verb, {unitId: form.unitId, after})
+  const after = {from: share.startsOn, to: share.endsOn, ...appraisalSegments.fieldsOf(scores)}
+  await appraisalSegments.change(tx, share, changes, verb, {unitId: form.unitId, after})
   if (input.finished) await finaliseScoreIfComplete(tx, form)
 }
 
 /** Once every segment is scored, calculates the appraisal's score and rating and passes it to the reviewer. */
 async function finaliseScoreIfComplete(tx: Tx, form: AppraisalTable): Promise<void> {
-  const all = await listAppraisalShares(tx.db, form.id)
+  const all = await listAppraisalSegments(tx.db, form.id)
   const scores = calculateAppraisalScores(all, form)
   const round = await roundById(tx.db, form.roundId)
   if (all.some(({state}) => state !== 'scored') || scores.score === null || !round) return
@@ -174,12 +178,12 @@ async function finaliseScoreIfComplete(tx: Tx, form: AppraisalTable): Promise<vo
  * Reopens a scored segment. HR may reopen only a segment that it recorded from paper.
  * @throws Refusal conflict if the segment is not scored or the appraisal has been reviewed.
  */
-export async function reopenAppraisalShare(tx: Tx, {appraisalId, shareId}: AppraisalShareRef): Promise<void> {
-  if (!(await findVisibleAppraisalShare(tx.db, tx.ability, appraisalId, shareId))) throw notFound()
+export async function reopenAppraisalSegment(tx: Tx, {appraisalId, shareId}: AppraisalSegmentRef): Promise<void> {
+  if (!(await findVisibleAppraisalSegment(tx.db, tx.ability, appraisalId, shareId))) throw notFound()
   const form = await appraisalForms.locked(tx, appraisalId, null)
-  const share = (await listAppraisalShares(tx.db, appraisalId)).find(({id}) => id === shareId)
+  const share = (await listAppraisalSegments(tx.db, appraisalId)).find(({id}) => id === shareId)
   if (!share) throw notFound()
-  tx.require(isFromPaper(tx, share) ? 'transcribe' : 'assess', appraisalShareSubject, share)
+  tx.require(isFromPaper(tx, share) ? 'transcribe' : 'assess', appraisalSegmentSubject, share)
   if (share.state !== 'scored') throw conflict('appraisal.problem.notScored')
   if (form.state !== 'under-way' && form.state !== 'scored') throw conflict('appraisal.problem.reviewed')
   appraisalResultEntity.tell(tx, form, 'share-reopened', await resetAppraisalScores(tx, form, [share]))
@@ -193,11 +197,11 @@ export async function reopenAppraisalShare(tx: Tx, {appraisalId, shareId}: Appra
 export async function resetAppraisalScores(
   tx: Tx,
   form: AppraisalTable,
-  scored: readonly AppraisalShareTable[],
+  scored: readonly AppraisalSegmentTable[],
 ): Promise<EventExtras> {
   await deleteAppraisalReviews(tx.db, form.id)
   for (const share of scored)
-    await appraisalShares.update(tx, share, {state: 'under-way', scoredAt: null, scoredByName: null, onPaper: 0})
+    await appraisalSegments.update(tx, share, {state: 'under-way', scoredAt: null, scoredByName: null, onPaper: 0})
   const none = {resultsScore: null, behaviourScore: null, score: null, grade: null, scoredAt: null}
   return appraisalResultEntity.update(tx, form, {...none, state: 'under-way'})
 }

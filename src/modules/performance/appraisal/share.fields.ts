@@ -2,7 +2,7 @@
 import type {Problem} from '#lib'
 import {field, type Input} from '#web'
 import {buildFieldError, checkboxFlag, optionalText} from '#web/fields'
-import {formatWeight, fullWeight, weightDecimalPlaces} from '../decimal.ts'
+import {formatWeight, hundredPercentWeight, weightDecimalPlaces} from '../decimal.ts'
 import {optionalDecimal} from '../decimal-field.ts'
 import {buildNumberedRowKeys} from '../forms.ts'
 import {maxAppraisalLevel} from './score.ts'
@@ -30,7 +30,7 @@ export const buildAppraisalIndicatorRows = (keys: readonly string[]) =>
       target: field.custom({kind: 'text', label: 'appraisal.field.target', max: 2000}, optionalText(2000)),
       weight: field.custom(
         {kind: 'number', label: 'appraisal.field.weightPercent'},
-        optionalDecimal({places: weightDecimalPlaces, min: 1, max: fullWeight}),
+        optionalDecimal({places: weightDecimalPlaces, min: 1, max: hundredPercentWeight}),
       ),
     }),
   })
@@ -68,7 +68,8 @@ export function validateAppraisalIndicators({
   )
   const sum = used.reduce((total, {weight}) => total + (weight ?? 0), 0)
   // Skip the sum check if a weight could not be parsed, because that field already has its own error.
-  if (missing.length > 0 || used.some(({weight}) => weight === undefined) || sum === fullWeight) return missing
+  if (missing.length > 0 || used.some(({weight}) => weight === undefined) || sum === hundredPercentWeight)
+    return missing
   return [buildFieldError(`weight${used.at(-1)?.key}`, 'appraisal.problem.weights', {sum: formatWeight(sum)})]
 }
 

@@ -1,15 +1,15 @@
 import {can} from '#core'
-import type {PageReader, ShownForm} from '#web'
+import type {PageViewerContext, ShownForm} from '#web'
 import {formatDecimal, formatWeight} from '../decimal.ts'
 import type {AppraisalRow} from './appraisal.store.ts'
-import {appraisalShareSubject} from './appraisal.ts'
+import {appraisalSegmentSubject} from './appraisal.ts'
 import {getAppraisalLevelFieldName, getAppraisalNoteFieldName} from './share.fields.ts'
 import {formatAppraisalScore} from './share-card.page.ts'
-import type {AppraisalItemTable, AppraisalShareTable} from './tables.ts'
+import type {AppraisalItemTable, AppraisalSegmentTable} from './tables.ts'
 
-export type AppraisalShareData = {
+export type AppraisalSegmentData = {
   form: AppraisalRow
-  share: AppraisalShareTable
+  share: AppraisalSegmentTable
   items: readonly AppraisalItemTable[]
   /** The URL to return to: the appraisal's page, or the segment's page if the user may see only that segment. */
   back: string
@@ -19,11 +19,12 @@ type ReportedLevels = ReadonlyMap<string, {level: number | null; isOutdated: boo
 
 type FormPage = Awaited<ReturnType<ShownForm['page']>>
 
-export const listAppraisalShareIndicators = ({items}: AppraisalShareData) => items.filter(({kind}) => kind === 'result')
+export const listAppraisalSegmentIndicators = ({items}: AppraisalSegmentData) =>
+  items.filter(({kind}) => kind === 'result')
 
-export const buildAppraisalIndicatorFormValues = (record: AppraisalShareData) =>
+export const buildAppraisalIndicatorFormValues = (record: AppraisalSegmentData) =>
   Object.fromEntries(
-    listAppraisalShareIndicators(record).flatMap(({name, target, weight}, at) => [
+    listAppraisalSegmentIndicators(record).flatMap(({name, target, weight}, at) => [
       [`name${at}`, name],
       [`target${at}`, target],
       [`weight${at}`, formatWeight(weight)],
@@ -35,7 +36,7 @@ export const appraisalIndicatorsPage = (
   page: FormPage,
   keys: readonly string[],
   toSettle: boolean,
-  {t}: PageReader,
+  {t}: PageViewerContext,
 ) => ({
   ...page,
   rows: keys.map((key) => ({
@@ -52,12 +53,12 @@ export const appraisalIndicatorsPage = (
  * paper.
  */
 export function getRatingFormMessagePrefix(
-  {share}: AppraisalShareData,
+  {share}: AppraisalSegmentData,
   assesses: boolean,
-  {ability}: Pick<PageReader, 'ability'>,
+  {ability}: Pick<PageViewerContext, 'ability'>,
 ): string {
   if (!assesses) return 'appraisal.selfAssessment'
-  return can(ability, 'assess', appraisalShareSubject, share) ? 'appraisal.scores' : 'appraisal.scoresOnPaper'
+  return can(ability, 'assess', appraisalSegmentSubject, share) ? 'appraisal.scores' : 'appraisal.scoresOnPaper'
 }
 
 /**
@@ -66,9 +67,9 @@ export function getRatingFormMessagePrefix(
  */
 export function appraisalLevelsPage(
   page: FormPage,
-  record: AppraisalShareData & {reported: ReportedLevels},
+  record: AppraisalSegmentData & {reported: ReportedLevels},
   assesses: boolean,
-  reader: PageReader,
+  reader: PageViewerContext,
 ) {
   const {items, share} = record
   const {t, today} = reader
@@ -100,7 +101,11 @@ export function appraisalLevelsPage(
  * Returns the rating form's initial values. For an appraiser, an unrated indicator from a performance agreement
  * defaults to the level reported there.
  */
-export function buildLevelFormValues({items, share}: AppraisalShareData, reported: ReportedLevels, assesses: boolean) {
+export function buildAppraisalRatingFormValues(
+  {items, share}: AppraisalSegmentData,
+  reported: ReportedLevels,
+  assesses: boolean,
+) {
   const levels = items.flatMap((item) => {
     const level = assesses ? (item.score ?? reported.get(item.indicatorId ?? '')?.level ?? null) : item.selfScore
     return [

@@ -1,30 +1,30 @@
 import {type Action, can, type Deps} from '#core'
 import {conflict, forbidden, idPattern, notFound} from '#lib'
 import {fullName} from '#thai'
-import {type Ctx, formGroup, getPageReader, type PageReader, pageHead, type Routes, show} from '#web'
+import {type Ctx, formGroup, getPageReader, type PageViewerContext, pageHead, type Routes, show} from '#web'
 import {buildFieldError} from '#web/fields'
 import {translateFormTexts} from '../forms.ts'
 import {buildAppraisalCrumbs} from './appraisal.page.ts'
 import {
   appraisalById,
-  findVisibleAppraisalShare,
+  findVisibleAppraisalSegment,
   listAppraisalItems,
   loadOfficialAndUnitNames,
 } from './appraisal.store.ts'
 import {
   appraisalFormPath,
   appraisalResultSubject,
-  appraisalSharePath,
-  appraisalShareSubject,
+  appraisalSegmentPath,
+  appraisalSegmentSubject,
   appraisalSubject,
 } from './appraisal.ts'
-import {loadReportedLevels} from './forms.store.ts'
+import {loadReportedIndicatorLevels} from './forms.store.ts'
 import {
-  type AppraisalShareRef,
-  reopenAppraisalShare,
+  type AppraisalSegmentRef,
+  reopenAppraisalSegment,
   saveAppraisalIndicators,
   saveAppraisalSelfAssessment,
-  scoreAppraisalShare,
+  scoreAppraisalSegment,
 } from './share.actions.ts'
 import {
   appraisalIndicatorFields,
@@ -37,32 +37,32 @@ import {
   validateAppraisalIndicators,
 } from './share.fields.ts'
 import {
-  type AppraisalShareData,
+  type AppraisalSegmentData,
   appraisalIndicatorsPage,
   appraisalLevelsPage,
   buildAppraisalIndicatorFormValues,
-  buildLevelFormValues,
+  buildAppraisalRatingFormValues,
   getRatingFormMessagePrefix,
-  listAppraisalShareIndicators,
+  listAppraisalSegmentIndicators,
 } from './share.page.ts'
-import {buildAppraisalShareCard, type OfficialAndUnitNames} from './share-card.page.ts'
+import {buildAppraisalSegmentCard, type OfficialAndUnitNames} from './share-card.page.ts'
 import {buildNextAppraiseeLink} from './tasks.page.ts'
-import {findNextShareToAssess} from './tasks.store.ts'
+import {findNextAppraisalSegmentToAssess} from './tasks.store.ts'
 
 /**
  * Builds the page of a single appraisal segment, for an appraiser who appraised the official for only part of the
  * round.
  */
 function sharePage(
-  {form, share, items, names}: AppraisalShareData & {names: OfficialAndUnitNames},
-  reader: PageReader,
+  {form, share, items, names}: AppraisalSegmentData & {names: OfficialAndUnitNames},
+  reader: PageViewerContext,
 ) {
   const {ability} = reader
   // An appraiser always sees the scores of the segment that they appraise. Other users see the scores only if they may
   // read the appraisal's result.
   const canSeeScores =
-    can(ability, 'assess', appraisalShareSubject, share) || can(ability, 'read', appraisalResultSubject, form)
-  const card = buildAppraisalShareCard(share, 2, {form, items, names}, canSeeScores, reader)
+    can(ability, 'assess', appraisalSegmentSubject, share) || can(ability, 'read', appraisalResultSubject, form)
+  const card = buildAppraisalSegmentCard(share, 2, {form, items, names}, canSeeScores, reader)
   return {
     ...pageHead(fullName(form), ...buildAppraisalCrumbs(form, reader)),
     lead: [form.positionTitle, form.positionLevel].filter(Boolean).join(' · '),
@@ -71,33 +71,33 @@ function sharePage(
   }
 }
 
-const shareRoutePattern = appraisalSharePath({appraisalId: ':id', id: ':share'})
+const shareRoutePattern = appraisalSegmentPath({appraisalId: ':id', id: ':share'})
 
 type Actions = readonly Action<'AppraisalShare'>[]
 
 /** The permissions that allow scoring: as the appraiser, or as HR recording what the appraiser signed on paper. */
 const scoringActions: Actions = ['assess', 'transcribe']
 
-const canDoAny = (ctx: Ctx, actions: Actions, {share}: AppraisalShareData): boolean =>
-  actions.some((action) => can(ctx.state.caller.ability, action, appraisalShareSubject, share))
+const canDoAny = (ctx: Ctx, actions: Actions, {share}: AppraisalSegmentData): boolean =>
+  actions.some((action) => can(ctx.state.caller.ability, action, appraisalSegmentSubject, share))
 
-const toShareRef = ({share}: AppraisalShareData): AppraisalShareRef => ({
+const toShareRef = ({share}: AppraisalSegmentData): AppraisalSegmentRef => ({
   appraisalId: share.appraisalId,
   shareId: share.id,
 })
-const buildLeadValues = ({form, share}: AppraisalShareData) => ({
+const buildLeadValues = ({form, share}: AppraisalSegmentData) => ({
   name: fullName(form),
   from: share.startsOn,
   to: share.endsOn,
 })
-const listRowKeys = (record: AppraisalShareData, ctx: Ctx) =>
-  listIndicatorRowKeys(listAppraisalShareIndicators(record).length, ctx.state.body)
+const listRowKeys = (record: AppraisalSegmentData, ctx: Ctx) =>
+  listIndicatorRowKeys(listAppraisalSegmentIndicators(record).length, ctx.state.body)
 
 /**
  * Registers the pages of an appraisal segment: its indicators, the official's self-assessment and the appraiser's
  * levels.
  */
-export function appraisalShareRoutes(router: Routes, deps: Deps): void {
+export function appraisalSegmentRoutes(router: Routes, deps: Deps): void {
   router.get(shareRoutePattern, (ctx) => showShare(ctx, deps))
   const form = formGroup(router, deps, {
     messages: 'appraisal',
@@ -150,7 +150,7 @@ export function appraisalShareRoutes(router: Routes, deps: Deps): void {
       assesses: false,
       save: saveAppraisalSelfAssessment,
     },
-    {name: 'scored', path: 'scores', actions: scoringActions, assesses: true, save: scoreAppraisalShare},
+    {name: 'scored', path: 'scores', actions: scoringActions, assesses: true, save: scoreAppraisalSegment},
   ] as const)
     form(name, {
       path: `${shareRoutePattern}/${path}`,
@@ -165,7 +165,8 @@ export function appraisalShareRoutes(router: Routes, deps: Deps): void {
         finished: null,
         ...(!assesses && Object.fromEntries(items.map((item) => [getAppraisalNoteFieldName(item), null]))),
       }),
-      values: async (record) => buildLevelFormValues(record, await loadReportedLevels(deps.db, record), assesses),
+      values: async (record) =>
+        buildAppraisalRatingFormValues(record, await loadReportedIndicatorLevels(deps.db, record), assesses),
       version: ({share}) => share.version,
       page: (record, t, ctx) =>
         translateFormTexts(getRatingFormMessagePrefix(record, assesses, ctx.state.caller), t, buildLeadValues(record)),
@@ -173,7 +174,7 @@ export function appraisalShareRoutes(router: Routes, deps: Deps): void {
       model: async (record, {page}, ctx) =>
         appraisalLevelsPage(
           await page(),
-          {...record, reported: await loadReportedLevels(deps.db, record)},
+          {...record, reported: await loadReportedIndicatorLevels(deps.db, record)},
           assesses,
           getPageReader(ctx, deps),
         ),
@@ -194,7 +195,7 @@ export function appraisalShareRoutes(router: Routes, deps: Deps): void {
     })
   form('reopened', {
     postTo: `${shareRoutePattern}/reopening`,
-    run: (tx, record) => reopenAppraisalShare(tx, toShareRef(record)),
+    run: (tx, record) => reopenAppraisalSegment(tx, toShareRef(record)),
   })
 }
 
@@ -202,14 +203,14 @@ export function appraisalShareRoutes(router: Routes, deps: Deps): void {
  * Loads the segment identified in the URL. Pages use only the official's name and the round from its appraisal, because
  * some users may see nothing more.
  */
-async function loadRequestedShare(ctx: Ctx, deps: Deps): Promise<AppraisalShareData> {
+async function loadRequestedShare(ctx: Ctx, deps: Deps): Promise<AppraisalSegmentData> {
   const {id = '', share: shareId = ''} = ctx.params
   const {ability} = ctx.state.caller
   const known = idPattern.test(id) && idPattern.test(shareId)
-  const share = known ? await findVisibleAppraisalShare(deps.db, ability, id, shareId) : undefined
+  const share = known ? await findVisibleAppraisalSegment(deps.db, ability, id, shareId) : undefined
   const form = share && (await appraisalById(deps.db, id))
   if (!share || !form) throw notFound()
-  const back = can(ability, 'read', appraisalSubject, form) ? appraisalFormPath(id) : appraisalSharePath(share)
+  const back = can(ability, 'read', appraisalSubject, form) ? appraisalFormPath(id) : appraisalSegmentPath(share)
   return {form, share, items: await listAppraisalItems(deps.db, [share.id]), back}
 }
 
@@ -218,7 +219,7 @@ async function showShare(ctx: Ctx, deps: Deps): Promise<void> {
   const reader = getPageReader(ctx, deps)
   const names = await loadOfficialAndUnitNames(deps.db, [record.share.assessorId], [record.share.unitId])
   const following = buildNextAppraiseeLink(
-    await findNextShareToAssess(deps.db, reader.ability, [record.share], reader.today),
+    await findNextAppraisalSegmentToAssess(deps.db, reader.ability, [record.share], reader.today),
   )
   show(ctx, deps, 'performance/appraisal/share', {...sharePage({...record, names}, reader), following})
 }

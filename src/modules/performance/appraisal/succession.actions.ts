@@ -2,16 +2,16 @@
 // superiors.
 import {hasChangedFields, type Tx} from '#core'
 import {findDepartedOfficialIds} from '#modules/personnel'
-import {listRoundAppraisalShares, listRoundAppraisals} from './forms.store.ts'
-import {appraisalForms, appraisalShares} from './records.store.ts'
+import {listRoundAppraisalSegments, listRoundAppraisals} from './forms.store.ts'
+import {appraisalForms, appraisalSegments} from './records.store.ts'
 import {type AppraisalHierarchy, listSuperiorsInOffice} from './superiors.ts'
-import type {AppraisalShareTable, AppraisalTable} from './tables.ts'
+import type {AppraisalSegmentTable, AppraisalTable} from './tables.ts'
 
 /** Returns the superiors for an appraisal's remaining steps. `last` is its last segment. */
 export function resolvePendingStepSuperiors(
   hierarchy: AppraisalHierarchy,
   form: AppraisalTable,
-  last: AppraisalShareTable,
+  last: AppraisalSegmentTable,
 ): Partial<AppraisalTable> {
   const {assessorId, assessorOffice} = last
   const isForwarded = form.state === 'forwarded'
@@ -39,7 +39,7 @@ export async function reassignAppraisalsToSuccessors(
   roundId: string,
   hierarchy: AppraisalHierarchy,
 ): Promise<string[]> {
-  const all = await listRoundAppraisalShares(tx.db, roundId)
+  const all = await listRoundAppraisalSegments(tx.db, roundId)
   const named = all.flatMap(({assigned, assessorId}) => (assigned === 1 && assessorId ? assessorId : []))
   const gone = await findDepartedOfficialIds(tx.db, named, tx.today)
   const changed: string[] = []
@@ -51,7 +51,7 @@ export async function reassignAppraisalsToSuccessors(
     const [assessor] = listSuperiorsInOffice(hierarchy, share, share.startsOn)
     const next = {assessorId: assessor?.officialId ?? null, assessorOffice: assessor?.office ?? null, assigned: 0}
     if (!hasChangedFields(share, next)) continue
-    await appraisalShares.update(tx, share, next)
+    await appraisalSegments.update(tx, share, next)
     Object.assign(share, next)
     changed.push(share.appraisalId)
   }

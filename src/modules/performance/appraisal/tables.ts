@@ -7,7 +7,7 @@ declare module '#core' {
   interface Database {
     appraisalRound: AppraisalRoundTable
     appraisal: AppraisalTable
-    appraisalShare: AppraisalShareTable
+    appraisalShare: AppraisalSegmentTable
     unitAssessor: UnitAssessorTable
     appraisalItem: AppraisalItemTable
     appraisalReview: AppraisalReviewTable
@@ -107,7 +107,7 @@ export type AppraisalTable = Recorded & {
  * A segment (share) of an appraisal: the part of a round that an official worked in one unit under one appraiser. An
  * appraisal has one or more segments, weighted by their days.
  */
-export type AppraisalShareTable = {
+export type AppraisalSegmentTable = {
   id: string
   appraisalId: string
   roundId: string

@@ -1,16 +1,16 @@
 import {fullName} from '#thai'
-import {buildPager, confirmButton, type PageReader, withQuery} from '#web'
+import {buildPager, confirmButton, type PageViewerContext, withQuery} from '#web'
 import {appraisalsPath, formatAppraisalRoundName} from '../round/round.ts'
 import type {AppraisalRow} from './appraisal.store.ts'
 import {
   appraisalFormPath,
-  appraisalSharePath,
+  appraisalSegmentPath,
   appraisalsToAssessPath,
   appraisalsToReviewPath,
   bulkAppraisalReviewPath,
 } from './appraisal.ts'
-import {formatAppraisalScore, getAppraisalShareStatusKey} from './share-card.page.ts'
-import {type AppraisalShareRow, type AppraisalTasksQuery, appraisalTaskPageSize} from './tasks.store.ts'
+import {formatAppraisalScore, getAppraisalSegmentStatusKey} from './share-card.page.ts'
+import {type AppraisalSegmentRow, type AppraisalTasksQuery, appraisalTaskPageSize} from './tasks.store.ts'
 
 type Row = {
   id: string
@@ -27,7 +27,7 @@ function tasksPage(
   text: string,
   rows: Row[],
   more: {next: string | null; first: string | null; tabs: object[]; state: string; agree: object | null},
-  reader: PageReader,
+  reader: PageViewerContext,
 ) {
   const {t} = reader
   const title = t(`appraisal.${text}`)
@@ -51,9 +51,9 @@ function tasksPage(
 
 /** Builds the page `/appraisals/to-assess`, which lists the officials whom the user appraises, with due dates. */
 export function appraisalsToAssessPage(
-  found: readonly AppraisalShareRow[],
+  found: readonly AppraisalSegmentRow[],
   {done, after}: AppraisalTasksQuery,
-  reader: PageReader,
+  reader: PageViewerContext,
 ) {
   const {t, today} = reader
   const shown = found.slice(0, appraisalTaskPageSize)
@@ -63,7 +63,7 @@ export function appraisalsToAssessPage(
     const toScore = row.state === 'under-way' && row.endsOn <= today
     return {
       id: row.id,
-      href: appraisalSharePath(row),
+      href: appraisalSegmentPath(row),
       name: fullName(row),
       post: [row.positionTitle, row.unitName].filter(Boolean).join(' · '),
       round: formatAppraisalRoundName({...row, number: row.roundNumber, startsOn: row.roundStartsOn}, reader),
@@ -73,7 +73,7 @@ export function appraisalsToAssessPage(
         tone: row.state === 'scored' ? 'good' : isLate || toScore ? 'attention' : 'info',
         label: isLate
           ? t(`appraisal.share.late.${row.state}`, {day: dueOn})
-          : t(`appraisal.share.${toScore ? 'toScore' : 'state'}.${getAppraisalShareStatusKey(row)}`, {day: dueOn}),
+          : t(`appraisal.share.${toScore ? 'toScore' : 'state'}.${getAppraisalSegmentStatusKey(row)}`, {day: dueOn}),
       },
     }
   })
@@ -90,11 +90,15 @@ export function appraisalsToAssessPage(
 }
 
 /** Builds the hyperlink to the next official whom the user has to appraise. Returns null if there is none. */
-export const buildNextAppraiseeLink = (next: AppraisalShareRow | undefined) =>
-  next ? {name: fullName(next), href: appraisalSharePath(next)} : null
+export const buildNextAppraiseeLink = (next: AppraisalSegmentRow | undefined) =>
+  next ? {name: fullName(next), href: appraisalSegmentPath(next)} : null
 
 /** Builds the page `/appraisals/to-review`, which lists the appraisals that await the user's review. */
-export function appraisalsToReviewPage(found: readonly AppraisalRow[], after: string | null, reader: PageReader) {
+export function appraisalsToReviewPage(
+  found: readonly AppraisalRow[],
+  after: string | null,
+  reader: PageViewerContext,
+) {
   const shown = found.slice(0, appraisalTaskPageSize)
   const rows = shown.map((row) => ({
     id: row.id,
@@ -121,7 +125,7 @@ export function appraisalsToReviewPage(found: readonly AppraisalRow[], after: st
  * Builds the button with which a reviewer agrees to all appraisals on the page, provided that they have not changed
  * since the page was shown.
  */
-const agreeButton = (shown: readonly AppraisalRow[], {t}: PageReader) =>
+const agreeButton = (shown: readonly AppraisalRow[], {t}: PageViewerContext) =>
   shown.length < 2
     ? null
     : confirmButton(

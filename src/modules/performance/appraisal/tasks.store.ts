@@ -14,7 +14,7 @@ import {
 } from '#core'
 import type {Day} from '#thai'
 import {type AppraisalRow, selectAppraisalsWithNames} from './appraisal.store.ts'
-import type {AppraisalShareTable} from './tables.ts'
+import type {AppraisalSegmentTable} from './tables.ts'
 
 export const appraisalTaskPageSize = 50
 
@@ -46,7 +46,7 @@ const selectSharesWithNames = (db: Reader, ability: Ability) =>
     .select(['appraisalRound.number as roundNumber', 'appraisalRound.startsOn as roundStartsOn'])
     .select(['appraisalRound.agreedBy', 'appraisalRound.scoredBy'])
 
-export type AppraisalShareRow = Awaited<ReturnType<ReturnType<typeof selectSharesWithNames>['execute']>>[number]
+export type AppraisalSegmentRow = Awaited<ReturnType<ReturnType<typeof selectSharesWithNames>['execute']>>[number]
 
 /**
  * The filter of the appraiser's task list. `after` is the ID of the last segment on the previous page. The query reads
@@ -54,11 +54,11 @@ export type AppraisalShareRow = Awaited<ReturnType<ReturnType<typeof selectShare
  */
 export type AppraisalTasksQuery = {done: boolean; after: string | null}
 
-export const listSharesToAssess = (
+export const listAppraisalSegmentsToAssess = (
   db: Reader,
   ability: Ability,
   {done, after}: AppraisalTasksQuery,
-): Promise<AppraisalShareRow[]> =>
+): Promise<AppraisalSegmentRow[]> =>
   selectSharesWithNames(db, ability)
     .where('appraisalShare.state', done ? '=' : '<>', 'scored')
     .$if(after !== null, (query) => query.where('appraisalShare.id', '>', after ?? ''))
@@ -66,7 +66,7 @@ export const listSharesToAssess = (
     .limit(sql.lit(appraisalTaskPageSize + 1))
     .execute()
 
-const awaitsAssessor = ({state, endsOn}: Pick<AppraisalShareTable, 'state' | 'endsOn'>, today: Day): boolean =>
+const awaitsAssessor = ({state, endsOn}: Pick<AppraisalSegmentTable, 'state' | 'endsOn'>, today: Day): boolean =>
   state === 'agreeing' || (state === 'under-way' && endsOn <= today)
 
 /**
@@ -74,12 +74,12 @@ const awaitsAssessor = ({state, endsOn}: Pick<AppraisalShareTable, 'state' | 'en
  * segment to score; after finalising indicators, another segment whose indicators need finalising. Returns undefined if
  * the appraiser still has work to do on `shares`.
  */
-export async function findNextShareToAssess(
+export async function findNextAppraisalSegmentToAssess(
   db: Reader,
   ability: Ability,
-  shares: readonly AppraisalShareTable[],
+  shares: readonly AppraisalSegmentTable[],
   today: Day,
-): Promise<AppraisalShareRow | undefined> {
+): Promise<AppraisalSegmentRow | undefined> {
   const own = shares.filter((share) => can(ability, 'assess', 'AppraisalShare', share))
   const last = own.at(-1)
   if (!last || own.some((share) => awaitsAssessor(share, today))) return undefined
@@ -155,7 +155,7 @@ const queryAssessorCounts = cachedQuery(countOpen)
  * Counts the segments whose indicators the user has yet to finalise as appraiser, and those that the user can now
  * score.
  */
-export async function countSharesAwaitingAssessor(db: Reader, ability: Ability, today: Day) {
+export async function countAppraisalSegmentsAwaitingAssessor(db: Reader, ability: Ability, today: Day) {
   if (!(await hasOpenShares(db, ability.rulesFor('assess', 'AppraisalShare'), today))) return groupCountsByStep([])
   return groupCountsByStep(await queryAssessorCounts(db, {rows: sharePermissionCondition(ability, 'assess'), today}))
 }
@@ -179,7 +179,7 @@ const queryOfficialCounts = cachedQuery((db: Reader, values: {rows: SqlCondition
 })
 
 /** Counts the user's own segments that still need indicators, and those that still need a self-assessment. */
-export async function countSharesAwaitingOfficial(db: Reader, {ability, actor}: Caller, today: Day) {
+export async function countAppraisalSegmentsAwaitingOfficial(db: Reader, {ability, actor}: Caller, today: Day) {
   const officialId = actor.officialId ?? ''
   if (!(await hasOpenShares(db, {officialId}, today))) return groupCountsByStep([])
   return groupCountsByStep(

@@ -9,14 +9,14 @@ import {field, type Input} from '#web'
 import {
   findAssessorInRound,
   findVisibleAppraisal,
-  listAppraisalShares,
+  listAppraisalSegments,
   loadOfficialAndUnitNames,
 } from '../appraisal/appraisal.store.ts'
 import {appraisalSubject, syncAppraisalsJob} from '../appraisal/appraisal.ts'
 import {loadAppraisalHierarchy, loadHierarchyWithSuccessors} from '../appraisal/hierarchy.store.ts'
 import {resolveAppraisalSuperiors} from '../appraisal/new-form.ts'
-import {appraisalForms, appraisalShares} from '../appraisal/records.store.ts'
-import type {AppraisalShareRef} from '../appraisal/share.actions.ts'
+import {appraisalForms, appraisalSegments} from '../appraisal/records.store.ts'
+import type {AppraisalSegmentRef} from '../appraisal/share.actions.ts'
 import {type AppraisalHierarchy, findAssessorCycles, listSuperiorsOnDate} from '../appraisal/superiors.ts'
 import {listAssessorsOfUnit, loadUnitIdsByOfficial, unitAssessors} from './unit-assessor.store.ts'
 import {unitAssessorSubject} from './unit-assessor.ts'
@@ -37,7 +37,7 @@ export const endUnitAssessorFields = {toDay: field.date(), reason}
 type AssessorEnd = Input<typeof endUnitAssessorFields>
 
 /** The form fields for assigning a different appraiser to one appraisal segment. */
-export const shareAssessorFields = {assessor, reason}
+export const appraisalSegmentAssessorFields = {assessor, reason}
 type Assignment = {assessor: Assessor; reason: string; version: number}
 
 /**
@@ -79,12 +79,12 @@ async function resolveServingAssessor(
  */
 export async function assignAssessor(
   tx: Tx,
-  {appraisalId, shareId}: AppraisalShareRef,
+  {appraisalId, shareId}: AppraisalSegmentRef,
   input: Assignment,
 ): Promise<void> {
   const seen = orNotFound(await findVisibleAppraisal(tx.db, tx.ability, appraisalId))
   const form = await appraisalForms.locked(tx, appraisalId, null)
-  const all = await listAppraisalShares(tx.db, appraisalId)
+  const all = await listAppraisalSegments(tx.db, appraisalId)
   const share = orNotFound(all.find(({id}) => id === shareId))
   tx.require('edit', appraisalSubject, form)
   assertUnchanged(share, input.version)
@@ -114,7 +114,7 @@ export async function assignAssessor(
     await appraisalForms.update(tx, form, places)
   }
   const names = await loadOfficialAndUnitNames(tx.db, [share.assessorId, officialId], [])
-  await appraisalShares.change(
+  await appraisalSegments.change(
     tx,
     share,
     {assessorId: officialId, assessorOffice: null, assigned: 1},

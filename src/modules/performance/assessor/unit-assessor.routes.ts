@@ -2,20 +2,20 @@ import {can, canSome, type Deps} from '#core'
 import {forbidden, notFound, orNotFound} from '#lib'
 import {listRoutes} from '#services/lists'
 import {fullName} from '#thai'
-import {type Ctx, formGroup, getPageReader, type PageReader, pageHead, type Routes, withdrawalForm} from '#web'
+import {type Ctx, formGroup, getPageReader, type PageViewerContext, pageHead, type Routes, withdrawalForm} from '#web'
 import {buildAppraisalCrumbs} from '../appraisal/appraisal.page.ts'
-import {listAppraisalShares} from '../appraisal/appraisal.store.ts'
-import {appraisalFormPath, appraisalSharePath, appraisalSubject} from '../appraisal/appraisal.ts'
+import {listAppraisalSegments} from '../appraisal/appraisal.store.ts'
+import {appraisalFormPath, appraisalSegmentPath, appraisalSubject} from '../appraisal/appraisal.ts'
 import {loadRequestedAppraisal} from '../appraisal/appraisal-form.routes.ts'
 import {toNamedSelectOptions, translateFormTexts} from '../forms.ts'
 import {listAppraisableUnits} from '../round/round.store.ts'
 import {appraisalsCrumb} from '../round/round.ts'
 import {
+  appraisalSegmentAssessorFields,
   assignAssessor,
   assignUnitAssessor,
   endUnitAssessor,
   endUnitAssessorFields,
-  shareAssessorFields,
   unitAssessorFields,
   unitAssessorWithdrawal,
 } from './assessor.actions.ts'
@@ -25,7 +25,7 @@ import {unitAssessorSubject, unitAssessorsPath} from './unit-assessor.ts'
 type UnitAssessorRow = Awaited<ReturnType<typeof listUnitAssessors>>[number]
 
 /** `/appraisal/assessors`: the units for which HR has named an assessor. */
-function assessorsPage(rows: readonly UnitAssessorRow[], reader: PageReader) {
+function assessorsPage(rows: readonly UnitAssessorRow[], reader: PageViewerContext) {
   const {t, today} = reader
   const add = `${unitAssessorsPath}/new`
   return {
@@ -96,15 +96,15 @@ export function unitAssessorRoutes(router: Routes, deps: Deps): void {
     flash: 'unitAssessor.said.ended',
   })
   form('assign', {
-    path: `${appraisalSharePath({appraisalId: ':id', id: ':share'})}/assessor`,
+    path: `${appraisalSegmentPath({appraisalId: ':id', id: ':share'})}/assessor`,
     async load(ctx: Ctx) {
       const row = await loadRequestedAppraisal(ctx, deps)
       if (!can(ctx.state.caller.ability, 'edit', appraisalSubject, row)) throw forbidden()
-      const share = (await listAppraisalShares(deps.db, row.id)).find(({id}) => id === ctx.params.share)
+      const share = (await listAppraisalSegments(deps.db, row.id)).find(({id}) => id === ctx.params.share)
       if (!share) throw notFound()
       return {...row, share}
     },
-    fields: shareAssessorFields,
+    fields: appraisalSegmentAssessorFields,
     version: ({share}) => share.version,
     page: ({share, ...row}, t) => ({
       ...translateFormTexts('appraisal.assign', t, {name: fullName(row), from: share.startsOn, to: share.endsOn}),

@@ -1,7 +1,7 @@
 // Selects the appraisal round that a page shows, and determines which of its data the user may see.
 import {type Caller, can, canSome, type Deps} from '#core'
 import {forbidden, notFound} from '#lib'
-import {type Ctx, getPageReader, idParam, type PageReader, pageHead, parseQueryParams} from '#web'
+import {type Ctx, getPageReader, idParam, type PageViewerContext, pageHead, parseQueryParams} from '#web'
 import {appraisalsPath, roundSubject} from '../round/round.ts'
 import {type CalibrationQuery, parseCalibrationQuery, screeningSubject} from './calibration.ts'
 import {type CalibrationRound, listCalibrationRounds} from './calibration-rounds.store.ts'
@@ -70,7 +70,7 @@ export const canSeeRoundScores = (
 
 export const canSeeAppraisalProgress = (ability: Caller['ability']): boolean => canSome(ability, 'follow', 'Appraisal')
 
-export type CalibrationContext = CalibrationRoundSelection & {reader: PageReader}
+export type CalibrationContext = CalibrationRoundSelection & {reader: PageViewerContext}
 
 export async function loadCalibrationContext(
   ctx: Ctx,
@@ -115,7 +115,10 @@ export async function loadScoresContext(ctx: Ctx, deps: Deps): Promise<Calibrati
 }
 
 /** Builds the empty page that replaces a calibration page while no round has appraisals. */
-export function noRoundPage(page: 'progress' | 'waiting' | 'spread' | 'scores' | 'honours', {t}: PageReader) {
+export function buildEmptyCalibrationPage(
+  page: 'progress' | 'waiting' | 'spread' | 'scores' | 'honours',
+  {t}: PageViewerContext,
+) {
   return {
     ...pageHead(t(`calibration.${page}.title`), {label: t('appraisalRound.many'), href: appraisalsPath}),
     items: [],

@@ -3,7 +3,7 @@
 
 import type {Translate} from '#core'
 import type {ExportCellValue} from '#lib/sheets'
-import type {Sheet} from '#services/lists'
+import type {SpreadsheetExport} from '#services/lists'
 import type {AppraisalRoundTable} from '../appraisal/tables.ts'
 import {formatAppraisalRoundName, roundSubject} from '../round/round.ts'
 
@@ -11,10 +11,10 @@ import {formatAppraisalRoundName, roundSubject} from '../round/round.ts'
  * Returns the file name and audit trail event of a round's export. `list` names the exported list in the event. `round`
  * is null while no round has appraisals, and the file is then empty.
  */
-export const describeRoundExport = (
+export const buildRoundExportMetadata = (
   round: AppraisalRoundTable | null,
   {title, list, t, more = {}}: {title: string; list: string; t: Translate; more?: object},
-): Pick<Sheet, 'name' | 'eventOf'> => ({
+): Pick<SpreadsheetExport, 'name' | 'eventOf'> => ({
   name: round ? `${title} ${formatAppraisalRoundName(round, {t})}` : title,
   eventOf: (count) => ({
     type: 'performance.appraisals.exported',

@@ -6,7 +6,7 @@ declare module '#core' {
     appraisalReminder: AppraisalReminderTable
     appraisalScreening: AppraisalScreeningTable
     appraisalOpinion: AppraisalOpinionTable
-    appraisalHonours: AppraisalHonoursTable
+    appraisalHonours: TopRatingsAnnouncementTable
   }
 }
 
@@ -55,7 +55,7 @@ export type AppraisalOpinionTable = Recorded & {
  * The announcement of a round's top ratings. `percents` is JSON, `{grade, percent}[]`, with each rating's salary
  * increase in hundredths of a percent.
  */
-export type AppraisalHonoursTable = Recorded & {
+export type TopRatingsAnnouncementTable = Recorded & {
   id: string
   roundId: string
   percents: Json<{grade: string; percent: number}[]>

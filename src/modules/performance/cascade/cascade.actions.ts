@@ -5,7 +5,7 @@ import {conflict, invalid, newId, notFound, type Problem} from '#lib'
 import {buildRecordedByColumns} from '../agreement/agreement.actions.ts'
 import {findVisibleAgreement} from '../agreement/agreement.store.ts'
 import {parseAgreementPeriods} from '../agreement/agreement.ts'
-import {formatWeight, fullWeight} from '../decimal.ts'
+import {formatWeight, hundredPercentWeight} from '../decimal.ts'
 import {type AgreementLevel, agreementLevels} from '../framework/framework.ts'
 import {type AgreementDraft, lockAgreementDraft, saveDraftIndicators} from '../indicator/indicator.actions.ts'
 import {findVisibleIndicator, indicatorEvents} from '../indicator/indicator.store.ts'
@@ -73,7 +73,7 @@ const findMatchingIndicator = ({indicators}: AgreementDraft, {id, name}: Indicat
 function validateTotalWeight(draft: AgreementDraft, parent: IndicatorTable, weight: number): Problem[] {
   const others = draft.indicators.filter((each) => each !== findMatchingIndicator(draft, parent))
   const total = sumIndicatorWeights(others) + weight
-  if (total <= fullWeight) return []
+  if (total <= hundredPercentWeight) return []
   const values = {name: draft.agreement.makerPost || draft.agreement.makerName, total: formatWeight(total)}
   return [{field: 'weight', message: {key: 'cascade.problem.overWhole', values}}]
 }

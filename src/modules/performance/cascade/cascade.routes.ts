@@ -6,7 +6,7 @@ import {findVisibleAgreement} from '../agreement/agreement.store.ts'
 import {agreementsPath} from '../agreement/agreement.ts'
 import {coveragePath} from '../dashboard/year-context.ts'
 import {formatWeight} from '../decimal.ts'
-import {nonEmptyChoices} from '../forms.ts'
+import {requiredMultipleChoiceSchema} from '../forms.ts'
 import {setIndicatorRollUpMethod} from '../indicator/indicator.actions.ts'
 import {weightSchema} from '../indicator/indicator.fields.ts'
 import {findVisibleIndicator} from '../indicator/indicator.store.ts'
@@ -15,7 +15,7 @@ import {cascadeIndicator, cascadeIndicatorPath, isLowerAgreementLevel} from './c
 import {listVisibleAgreementsOfYear} from './coverage.store.ts'
 
 const buildAgreementsField = (rows: readonly {id: string}[]) =>
-  field.custom({kind: 'checkboxes', label: 'cascade.handOn.agreements'}, nonEmptyChoices(pluckIds(rows)))
+  field.custom({kind: 'checkboxes', label: 'cascade.handOn.agreements'}, requiredMultipleChoiceSchema(pluckIds(rows)))
 
 export function cascadeIndicatorRoutes(router: Routes, deps: Deps): void {
   const form = formGroup(router, deps, {

@@ -1,7 +1,7 @@
 import {can, type Deps} from '#core'
 import {orNotFound} from '#lib'
 import type {ExportCellValue} from '#lib/sheets'
-import {listRoutes, type Sheet} from '#services/lists'
+import {listRoutes, type SpreadsheetExport} from '#services/lists'
 import {type Ctx, pageHead, parseQueryParams, type Routes} from '#web'
 import {agreementPath} from '../agreement/agreement.ts'
 import {listRecentAgreementYears} from '../dashboard/year.store.ts'
@@ -12,11 +12,11 @@ import {
   coveragePath,
   loadAgreementYearContext,
 } from '../dashboard/year-context.ts'
-import {formatWeight, fullWeight} from '../decimal.ts'
+import {formatWeight, hundredPercentWeight} from '../decimal.ts'
 import {frameworkName} from '../framework/framework.ts'
 import {cascadeIndicatorPath} from './cascade.actions.ts'
 import {
-  type CoverageAgreement,
+  type AgreementForCascadeCoverage,
   type CoverageIndicator,
   listCascadeIndicators,
   listVisibleAgreementsOfYear,
@@ -24,19 +24,19 @@ import {
 import {type CascadeNode, calculateCascadeCoverage, type IndicatorCoverage, sumUnassignedWeight} from './coverage.ts'
 
 type CoveragePageData = {
-  agreements: readonly CoverageAgreement[]
+  agreements: readonly AgreementForCascadeCoverage[]
   indicators: readonly CoverageIndicator[]
   years: readonly number[]
   /** The ID of the requested agreement. If it matches none, the province's first agreement is shown. */
   of: string
 }
 
-type CoverageEntry = IndicatorCoverage<CoverageIndicator, CoverageAgreement>
+type CoverageEntry = IndicatorCoverage<CoverageIndicator, AgreementForCascadeCoverage>
 
 /** The maximum number of cascaded indicators shown under one provincial indicator. The workbook lists them all. */
 const maxCascadedShown = 60
 
-const findSelectedAgreement = ({agreements, of}: CoveragePageData): CoverageAgreement | null =>
+const findSelectedAgreement = ({agreements, of}: CoveragePageData): AgreementForCascadeCoverage | null =>
   agreements.find(({id}) => id === of) ?? agreements.find(({level}) => level === 'province') ?? null
 
 function coveragePage(read: CoveragePageData, reader: AgreementYearContext) {
@@ -111,7 +111,7 @@ function coveredRow(
   }
 }
 
-type FlatCascadeNode = CascadeNode<CoverageIndicator, CoverageAgreement> & {depth: number}
+type FlatCascadeNode = CascadeNode<CoverageIndicator, AgreementForCascadeCoverage> & {depth: number}
 
 /** Flattens a tree of cascaded indicators depth first, adding each indicator's depth. */
 const flattenCascade = (carriers: CoverageEntry['carriers'], depth: number): FlatCascadeNode[] =>
@@ -135,13 +135,17 @@ const buildCascadedRow = (
   depth: Math.min(depth, 3),
 })
 
-const percent = (weight: number) => weight / (fullWeight / 100)
+const percent = (weight: number) => weight / (hundredPercentWeight / 100)
 
 /**
  * Builds the coverage workbook, with one row per pair of provincial and cascaded indicator. An unassigned provincial
  * indicator gets a single row.
  */
-function coverageSheet(read: CoveragePageData, unitId: string, {t, year, nameOf}: AgreementYearContext): Sheet {
+function coverageSheet(
+  read: CoveragePageData,
+  unitId: string,
+  {t, year, nameOf}: AgreementYearContext,
+): SpreadsheetExport {
   const chosen = findSelectedAgreement(read)
   const covered = chosen ? calculateCascadeCoverage(chosen.id, read.indicators, read.agreements) : []
   async function* rows(): AsyncGenerator<ExportCellValue[], undefined> {

@@ -22,7 +22,7 @@ export const listVisibleAgreementsOfYear = (db: Reader, ability: Ability, year: 
     .orderBy('agreement.id')
     .execute()
 
-export type CoverageAgreement = Awaited<ReturnType<typeof listVisibleAgreementsOfYear>>[number]
+export type AgreementForCascadeCoverage = Awaited<ReturnType<typeof listVisibleAgreementsOfYear>>[number]
 
 /** Lists the indicators of a year's provincial agreements, and every indicator cascaded from another. */
 export const listCascadeIndicators = (db: Reader, ability: Ability, year: number) =>

@@ -19,7 +19,7 @@ export type RollUpResult = ResultFigures & {rollUp: RollUpMethod}
 
 const normaliseMeasure = (measure: string): string => measure.replace(/\s/g, '').toLowerCase()
 
-export const hasComparableMeasure = (indicator: IndicatorTable, {measure, direction}: CascadedResult): boolean =>
+export const hasSameUnitOfMeasure = (indicator: IndicatorTable, {measure, direction}: CascadedResult): boolean =>
   normaliseMeasure(measure) === normaliseMeasure(indicator.measure) &&
   (direction === 'yes-no') === (indicator.direction === 'yes-no')
 
@@ -33,20 +33,24 @@ export function filterHighestLevelResults(carriers: readonly CascadedResult[]): 
 }
 
 const withValue = (indicator: IndicatorTable, carriers: readonly CascadedResult[]): CascadedResult[] =>
-  carriers.filter((carrier) => carrier.value !== null && hasComparableMeasure(indicator, carrier))
+  carriers.filter((carrier) => carrier.value !== null && hasSameUnitOfMeasure(indicator, carrier))
 
 /**
  * Returns true if a result has no numerator and denominator, although the agreed roll-up sums fractions. Such a result
  * is left out of the sum.
  */
-export const lacksFractionParts = (indicator: IndicatorTable, {value, denominator}: CascadedResult): boolean =>
+export const lacksNumeratorAndDenominator = (
+  indicator: IndicatorTable,
+  {value, denominator}: CascadedResult,
+): boolean =>
   indicator.rollUp === 'sum' && parseIndicatorFraction(indicator) !== null && value !== null && denominator === null
 
 /** Lists the cascaded results whose values can be rolled up. A missing value is omitted rather than counted as zero. */
 export const listCombinableResults = (
   indicator: IndicatorTable,
   carriers: readonly CascadedResult[],
-): CascadedResult[] => withValue(indicator, carriers).filter((carrier) => !lacksFractionParts(indicator, carrier))
+): CascadedResult[] =>
+  withValue(indicator, carriers).filter((carrier) => !lacksNumeratorAndDenominator(indicator, carrier))
 
 const total = (rows: readonly CascadedResult[], of: (row: CascadedResult) => bigint): bigint =>
   rows.reduce((sum, row) => sum + of(row), 0n)
@@ -116,6 +120,6 @@ export function listResultsMissingFromRollUp(
   const rows = withValue(indicator, carriers).filter(({level}) => indicator.rollUp || level === 'agency')
   const isSame = ({value}: ResultFigures) => value === result.value
   if (result.rollUp || calculateRollUps(indicator, rows).some(isSame))
-    return rows.filter((row) => lacksFractionParts(indicator, row))
+    return rows.filter((row) => lacksNumeratorAndDenominator(indicator, row))
   return rows.every(isSame) ? [] : rows
 }

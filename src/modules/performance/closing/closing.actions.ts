@@ -21,12 +21,12 @@ import {
   agreementClosingApprovalKindName,
   agreementClosingOnPaperKind,
   agreementClosings,
-  type ClosingKey,
   closingSubject,
+  type YearEndClosingKey,
 } from './closing.ts'
 
 /** Returns the id of a year's closing sheet, which is created if it does not exist. @throws Refusal forbidden */
-export async function beginAgreementClosing(tx: Tx, key: ClosingKey): Promise<string> {
+export async function beginAgreementClosing(tx: Tx, key: YearEndClosingKey): Promise<string> {
   tx.require('propose', closingSubject, key)
   const existing = await findClosing(tx.db, key)
   const execute = () => agreementClosings.add(tx, null, key, 'begun')
@@ -37,7 +37,7 @@ export async function beginAgreementClosing(tx: Tx, key: ClosingKey): Promise<st
  * Validates that a closing sheet is not dated before the end of its fiscal year, and that an amendment is not dated
  * before the previous approval.
  */
-function validateDay(field: string, stated: Day, {fiscalYear}: ClosingKey, previous?: Day | null): Problem[] {
+function validateDay(field: string, stated: Day, {fiscalYear}: YearEndClosingKey, previous?: Day | null): Problem[] {
   if (previous) return validateAmendmentDay(field, stated, previous)
   const day = fiscalYearEnd(fiscalYear)
   return stated < day ? [buildFieldError(field, 'agreementClosing.problem.beforeEnd', {day})] : []

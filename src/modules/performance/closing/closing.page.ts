@@ -16,14 +16,14 @@ import {readClosingRequests} from './closing.store.ts'
 import {readAgencyScores, readClosingWarnings} from './closing.text.ts'
 import {
   type AgreementClosing,
-  type ClosingKey,
   closingPath,
   closingSubject,
   formatAgreementClosingTitle,
   resultNoticePath,
+  type YearEndClosingKey,
 } from './closing.ts'
 
-export const buildAgreementClosingCrumbs = ({fiscalYear}: ClosingKey, t: Translate) => [
+export const buildAgreementClosingCrumbs = ({fiscalYear}: YearEndClosingKey, t: Translate) => [
   {label: t('agreement.many'), href: `${agreementsPath}?year=${fiscalYear}`},
 ]
 

@@ -3,7 +3,7 @@ import {notFound, orNotFound} from '#lib'
 import {findRootUnitId} from '#modules/compliance'
 import {addYearlyProposalForms, requestDocumentName} from '#services/approvals'
 import {buildDraftLinksNotice, showDocument, showDraftDocument} from '#services/documents'
-import {type Ctx, type DefinePages, formGroup, loadById, show} from '#web'
+import {type Ctx, formGroup, loadById, type PageRouteRegistrar, show} from '#web'
 import {loadRequestedAgreement} from '../agreement/load-agreement.routes.ts'
 import {scoreAgreements} from '../dashboard/scoring.ts'
 import {loadAgreementScoringData} from '../dashboard/year.store.ts'
@@ -17,19 +17,19 @@ import {
   agreementClosingApprovalKindName,
   agreementClosingOnPaperKind,
   agreementClosings,
-  type ClosingKey,
   closingPath,
   closingSubject,
   formatAgreementClosingTitle,
   newClosingPath,
   resultNoticePath,
+  type YearEndClosingKey,
 } from './closing.ts'
 
 const path = closingPath(':id')
 const messages = 'agreementClosing'
 
-export const closingRoutes: DefinePages = (router, deps) => {
-  formGroup<ClosingKey>(router, deps, {messages, above: buildAgreementClosingCrumbs})('new', {
+export const closingRoutes: PageRouteRegistrar = (router, deps) => {
+  formGroup<YearEndClosingKey>(router, deps, {messages, above: buildAgreementClosingCrumbs})('new', {
     path: closingPath('new'),
     async load(ctx: Ctx) {
       const {year, ability} = await loadAgreementYearContext(ctx, deps)

@@ -1,13 +1,13 @@
 import {type Ability, cachedQuery, can, type Reader, type SqlCondition, visible} from '#core'
 import {findRootUnitId} from '#modules/compliance'
-import {decisionPath, findVisibleDecision, readDocumentRequests} from '#services/approvals'
+import {decisionPath, findVisibleDecision, readDocumentApprovalRequests} from '#services/approvals'
 import type {Day} from '#thai'
 import type {AgreementTable} from '../tables.ts'
-import {type ClosingKey, closingPath, closingSubject, newClosingPath} from './closing.ts'
+import {closingPath, closingSubject, newClosingPath, type YearEndClosingKey} from './closing.ts'
 
 export type FinalScore = {agreementId: string; decisionId: string; score: number | null; closedOn: string | null}
 
-export const findClosing = (db: Reader, key: ClosingKey | {id: string}) =>
+export const findClosing = (db: Reader, key: YearEndClosingKey | {id: string}) =>
   db
     .selectFrom('agreementClosing')
     .selectAll()
@@ -16,7 +16,7 @@ export const findClosing = (db: Reader, key: ClosingKey | {id: string}) =>
 
 /** Reads the approval requests of a closing sheet, latest first. */
 export const readClosingRequests = (db: Reader, closingId: string) =>
-  readDocumentRequests(db, closingSubject, closingId)
+  readDocumentApprovalRequests(db, closingSubject, closingId)
 
 /** Reads the scores of these agreements from the latest approved edition of their year's closing sheet. */
 export async function readFinalScores(

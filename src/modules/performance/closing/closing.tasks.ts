@@ -5,7 +5,7 @@ import {addDays, type Day, fiscalYearOf} from '#thai'
 import {agreementsPath, parseAgreementPeriods} from '../agreement/agreement.ts'
 import {findClosing, listRecentResultNotices, readClosingRequests} from './closing.store.ts'
 import {readAgencyScores} from './closing.text.ts'
-import {type ClosingKey, closingPath, closingSubject, newClosingPath, resultNoticePath} from './closing.ts'
+import {closingPath, closingSubject, newClosingPath, resultNoticePath, type YearEndClosingKey} from './closing.ts'
 
 /** The number of days after approval for which a result notice stays on the agency's Today page. */
 const noticeDays = 60
@@ -14,7 +14,7 @@ const noticeDays = 60
  * Returns HR's task to submit the closing sheet once an agency has reported on the whole year, or to amend it once a
  * score differs from the approved score.
  */
-const readSheetTasks = cached(async (db: Reader, key: ClosingKey): Promise<Task[]> => {
+const readSheetTasks = cached(async (db: Reader, key: YearEndClosingKey): Promise<Task[]> => {
   const closing = await findClosing(db, key)
   const requests = closing && (await readClosingRequests(db, closing.id))
   if (requests?.open) return []

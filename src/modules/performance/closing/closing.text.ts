@@ -16,15 +16,15 @@ import {formatOptionalScore} from '../agreement/agreements.page.ts'
 import {formatIndicatorValue} from '../dashboard/indicator-row.ts'
 import {type ScoredAgreement, scoreAgreements} from '../dashboard/scoring.ts'
 import {loadAgreementScoringData} from '../dashboard/year.store.ts'
-import {formatWeight, fullWeight, scoreUnitsPerPoint} from '../decimal.ts'
+import {formatWeight, hundredPercentWeight, scoreUnitsPerPoint} from '../decimal.ts'
 import {highestScore} from '../indicator/score.ts'
 import {type ApprovedYearEndScores, buildScoreChanges, readApprovedYearEndScores} from './amendment.ts'
 import {findClosing, readClosingRequests} from './closing.store.ts'
 import {
   type AgencyResultNotice,
   agreementClosingApprovalKindName,
-  type ClosingKey,
   formatAgreementClosingTitle,
+  type YearEndClosingKey,
 } from './closing.ts'
 
 const thai = translator('th')
@@ -32,7 +32,7 @@ const thai = translator('th')
 type AgencyScore = ScoredAgreement & {name: string}
 
 /** Reads the agencies' agreements of the year with their scores. `unsigned` names those that cannot be scored. */
-export async function readAgencyScores(db: Reader, {unitId, fiscalYear}: ClosingKey) {
+export async function readAgencyScores(db: Reader, {unitId, fiscalYear}: YearEndClosingKey) {
   const rows = await selectAgreementsWithUnitName(db)
     .where('unit.provinceId', '=', unitId)
     .where('agreement.fiscalYear', '=', fiscalYear)
@@ -57,7 +57,7 @@ function describeGaps({agreement, period, reported}: AgencyScore, t: Translate):
   if (period === null) return [t('agreementClosing.gap.noReport')]
   return [
     ...(period === parseAgreementPeriods(agreement).at(-1) ? [] : [t('agreementClosing.gap.interim', {period})]),
-    ...(reported < fullWeight ? [t('agreementClosing.gap.weight', {weight: formatWeight(reported)})] : []),
+    ...(reported < hundredPercentWeight ? [t('agreementClosing.gap.weight', {weight: formatWeight(reported)})] : []),
   ]
 }
 

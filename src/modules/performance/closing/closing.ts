@@ -3,19 +3,24 @@
 
 import {z} from 'zod'
 import {buildNameLookup, entity, translator} from '#core'
-import {frozenJsonReader} from '#lib'
+import {createImmutableJsonReader} from '#lib'
 import {approvalSubmitterPermissions} from '#services/approvals'
 import {documentBodySchema} from '#services/documents'
 import {agreementPath, agreementsPath} from '../agreement/agreement.ts'
 
-export type ClosingKey = {unitId: string; fiscalYear: number}
-export type AgreementClosing = ClosingKey & {id: string; recordedAt: string; recordedByName: string; version: number}
+export type YearEndClosingKey = {unitId: string; fiscalYear: number}
+export type AgreementClosing = YearEndClosingKey & {
+  id: string
+  recordedAt: string
+  recordedByName: string
+  version: number
+}
 
 /** The notice that informs one agency of its final score. */
 const noticeSchema = z.object({title: z.string(), agency: z.string(), document: documentBodySchema})
 export type AgencyResultNotice = z.infer<typeof noticeSchema>
 
-export const readClosingNotice = frozenJsonReader('closing notice', noticeSchema)
+export const readClosingNotice = createImmutableJsonReader('closing notice', noticeSchema)
 
 declare module '#core' {
   interface Permissions {
@@ -38,7 +43,7 @@ export const closingPath = (id: string): string => `${agreementsPath}/closings/$
 export const newClosingPath = (fiscalYear: number): string => `${closingPath('new')}?year=${fiscalYear}`
 export const resultNoticePath = (agreementId: string): string => `${agreementPath(agreementId)}/notice/print`
 
-export const formatAgreementClosingTitle = ({fiscalYear}: ClosingKey, t = translator('th')): string =>
+export const formatAgreementClosingTitle = ({fiscalYear}: YearEndClosingKey, t = translator('th')): string =>
   t('agreementClosing.title', {year: fiscalYear})
 
 export const agreementClosings = entity('agreementClosing', {

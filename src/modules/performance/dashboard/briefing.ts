@@ -1,5 +1,5 @@
 import {canSome, type Module} from '#core'
-import {buildOverdueByAgency} from '#services/briefing'
+import {buildOverdueByAgencyBriefing} from '#services/briefing'
 import {agreementSubject} from '../agreement/agreement.ts'
 import {countOverdueReportsByUnit, listRecentOutdatedReports} from '../report/report.store.ts'
 import {agreementReportPath} from '../report/report.ts'
@@ -34,7 +34,7 @@ export const agreementBriefingItems: NonNullable<Module['briefing']> = async ({d
     href: agreementReportPath(agreementId, period),
   }))
   return [
-    buildOverdueByAgency('monday.list.agreements', waiting, late),
+    buildOverdueByAgencyBriefing('monday.list.agreements', waiting, late),
     {part: 'risks', count: lines.length, list: 'agreement.outdated.list', href, lines},
     {part: 'risks', count, list, href: row.href, lines: [row]},
   ]

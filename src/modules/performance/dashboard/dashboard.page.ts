@@ -11,7 +11,7 @@ import {frameworkName} from '../framework/framework.ts'
 import {indicatorPath} from '../indicator/result.ts'
 import {highestScore} from '../indicator/score.ts'
 import {buildOutdatedReportNotice} from '../report/outdated.ts'
-import {agreementReportPath, formatWeightNotDue} from '../report/report.ts'
+import {agreementReportPath, formatIndicatorWeightNotDue} from '../report/report.ts'
 import {buildDashboardIndicatorRow, describeScoreSource, formatIndicatorStatus} from './indicator-row.ts'
 import {loadProvinceAgreementScores} from './province-scores.ts'
 import {isScoredAgreementSigned, rankAtRiskIndicators, type ScoredAgreement} from './scoring.ts'
@@ -106,7 +106,7 @@ function dashboardCards(
       label: [
         nameOf(agreement),
         period && !shared && t('dashboard.period', {period}),
-        formatWeightNotDue(notDue, t),
+        formatIndicatorWeightNotDue(notDue, t),
         outdated && t('agreement.outdated.badge'),
       ]
         .filter(Boolean)

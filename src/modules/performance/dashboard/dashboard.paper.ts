@@ -3,9 +3,15 @@
 
 import {type Reader, translator} from '#core'
 import type {ExportCellValue} from '#lib/sheets'
-import type {Sheet} from '#services/lists'
+import type {SpreadsheetExport} from '#services/lists'
 import {formatDay} from '#thai'
-import {formatScore, fullWeight, indicatorValueScale, scoreInHundredths, scoreUnitsPerPoint} from '../decimal.ts'
+import {
+  formatScore,
+  hundredPercentWeight,
+  indicatorValueScale,
+  scoreInHundredths,
+  scoreUnitsPerPoint,
+} from '../decimal.ts'
 import {frameworkName} from '../framework/framework.ts'
 import {listAgreementIndicators, loadIndicatorOwnerNames} from '../indicator/indicator.store.ts'
 import {fullYearPeriod, getTargetsForPeriod, parseYearlyTargets} from '../indicator/measurement.ts'
@@ -33,7 +39,7 @@ export function dashboardSheet(
   scored: readonly ScoredAgreement[],
   unitId: string,
   reader: AgreementYearContext,
-): Sheet {
+): SpreadsheetExport {
   const {t, year} = reader
   const title = `${t('dashboard.title')} ${year}`
   const of = (key: string) => t(`dashboard.${key}`)
@@ -120,7 +126,7 @@ function buildIndicatorCells(
     frameworkName(agreement.framework, lang),
     indicator.number,
     indicator.name,
-    toNumberCell(indicator.weight, fullWeight / 100),
+    toNumberCell(indicator.weight, hundredPercentWeight / 100),
     indicator.measure,
     highest === undefined ? formatTopTarget(indicator, period, t) : toNumberCell(highest, indicatorValueScale),
     last ? last.period : null,

@@ -6,13 +6,13 @@ import {
   fullYearPeriod,
   getTargetsForPeriod,
   type IndicatorTargetColumns,
-  usesYearTargets,
+  isScoredAgainstAnnualTargets,
 } from '../indicator/measurement.ts'
 import {indicatorPath} from '../indicator/result.ts'
 import {highestScore, lowestScore} from '../indicator/score.ts'
 import {formatOutdatedReportWarning} from '../report/outdated.ts'
 import type {IndicatorStatus, MeasuredIndicator, ScoredAgreement} from './scoring.ts'
-import type {YearIndicator, YearResult} from './year.store.ts'
+import type {DashboardIndicatorRow, YearResult} from './year.store.ts'
 
 /** The dimensions of an indicator's sparkline, in SVG units. */
 const width = 72
@@ -74,7 +74,7 @@ export const formatIndicatorStatus = (
 /** The measured value, or a word for a yes-or-no indicator. */
 export function formatIndicatorValue(
   value: number | null,
-  {direction}: Pick<YearIndicator, 'direction'>,
+  {direction}: Pick<DashboardIndicatorRow, 'direction'>,
   t: Translate,
 ): string {
   if (value === null) return t('dashboard.noData')
@@ -129,7 +129,7 @@ export function buildDashboardIndicatorRow(measured: MeasuredIndicator, scale: A
   const {indicator, results, standing, weakness, trend, atStake} = measured
   const last = results.at(-1)
   const period = last?.period ?? fullYearPeriod
-  const isOfYear = period === fullYearPeriod || usesYearTargets(indicator, period)
+  const isOfYear = period === fullYearPeriod || isScoredAgainstAnnualTargets(indicator, period)
   return {
     id: indicator.id,
     href: indicatorPath(indicator.id),

@@ -4,13 +4,13 @@
 import {readJson} from '#lib'
 import {addDays, addMonths, type Day, fiscalYearStart} from '#thai'
 import type {FinalScore} from '../closing/closing.store.ts'
-import {fullWeight, multiplyDivideRounded, scoreInHundredths} from '../decimal.ts'
+import {hundredPercentWeight, multiplyDivideRounded, scoreInHundredths} from '../decimal.ts'
 import type {AgreementScale} from '../framework/framework.ts'
 import {sumIndicatorWeights} from '../indicator/indicator.ts'
 import {calculateWeightedScore, highestScore, levelPointsByScale, lowestScore} from '../indicator/score.ts'
 import type {OutdatedReport} from '../report/outdated.ts'
 import {getReportVerificationState, type VerificationState} from '../report/report.ts'
-import type {AgreementScoringData, YearAgreement, YearIndicator, YearResult} from './year.store.ts'
+import type {AgreementScoringData, DashboardAgreementRow, DashboardIndicatorRow, YearResult} from './year.store.ts'
 
 /**
  * An indicator's status. `coming` means that no period has ended or its result is not due yet; `awaited` that the
@@ -68,7 +68,7 @@ export function getIndicatorTrend(results: readonly YearResult[]): IndicatorTren
 }
 
 export type MeasuredIndicator = {
-  indicator: YearIndicator
+  indicator: DashboardIndicatorRow
   results: readonly YearResult[]
   standing: IndicatorStatus
   /** The latest ended period, in months, to which the status refers. */
@@ -83,7 +83,7 @@ export type MeasuredIndicator = {
 }
 
 export type ScoredAgreement = {
-  agreement: YearAgreement
+  agreement: DashboardAgreementRow
   ended: number | null
   measured: MeasuredIndicator[]
   /** The score that every page shows: that of the signed closing sheet, or else `calculatedScore`. */
@@ -127,7 +127,7 @@ export function scoreAgreements(read: AgreementScoringData, today: Day): ScoredA
   const {agreements, indicators, results} = read
   const resultsOf = Map.groupBy(results, ({indicatorId}) => indicatorId)
   const indicatorsOf = Map.groupBy(indicators, ({agreementId}) => agreementId)
-  const lastOf = ({id}: YearIndicator) => resultsOf.get(id)?.at(-1)
+  const lastOf = ({id}: DashboardIndicatorRow) => resultsOf.get(id)?.at(-1)
   return agreements.map((agreement) => {
     const {scale} = agreement
     const ended = findLatestEndedPeriod(readJson(agreement.periods), agreement.fiscalYear, today)
@@ -144,7 +144,7 @@ export function scoreAgreements(read: AgreementScoringData, today: Day): ScoredA
         standing: waits && last.period >= (ended ?? 0) ? 'coming' : getIndicatorStatus(own, ended, scale),
         weakness: findWeakness(own, scale),
         trend: getIndicatorTrend(own),
-        atStake: multiplyDivideRounded(indicator.weight, highestScore(scale) - score, fullWeight),
+        atStake: multiplyDivideRounded(indicator.weight, highestScore(scale) - score, hundredPercentWeight),
       }
     })
     const rows = measured.map((each) => ({weight: each.indicator.weight, score: each.results.at(-1)?.score ?? null}))

@@ -7,11 +7,11 @@ import {fiscalYearOf} from '#thai'
 import {type Ctx, getPageReader, type PageReaderWithActor, parseQueryParams} from '#web'
 import {agreementsPath, formatAgreementMakerName} from '../agreement/agreement.ts'
 import {indicatorsPath} from '../indicator/result.ts'
-import type {YearAgreement} from './year.store.ts'
+import type {DashboardAgreementRow} from './year.store.ts'
 
 export type AgreementYearContext = PageReaderWithActor & {
   year: number
-  nameOf(agreement: Pick<YearAgreement, 'level' | 'unitId' | 'officialId' | 'makerName'>): string
+  nameOf(agreement: Pick<DashboardAgreementRow, 'level' | 'unitId' | 'officialId' | 'makerName'>): string
 }
 
 /**

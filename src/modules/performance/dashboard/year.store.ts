@@ -8,7 +8,7 @@ import {listOutdatedReports} from '../report/report.store.ts'
 import type {ReportVerification} from '../report/report.ts'
 import type {AgreementTable, IndicatorResultTable, IndicatorTable} from '../tables.ts'
 
-export type YearAgreement = Pick<
+export type DashboardAgreementRow = Pick<
   AgreementTable,
   | 'id'
   | 'framework'
@@ -22,7 +22,7 @@ export type YearAgreement = Pick<
   | 'periods'
   | 'state'
 >
-export type YearIndicator = Pick<
+export type DashboardIndicatorRow = Pick<
   IndicatorTable,
   | 'id'
   | 'agreementId'
@@ -45,8 +45,8 @@ export type YearResult = SentResult & {score: number}
 
 /** Agreements with their indicators and results, as far as a reader may see them. */
 export type AgreementScoringData = {
-  agreements: YearAgreement[]
-  indicators: YearIndicator[]
+  agreements: DashboardAgreementRow[]
+  indicators: DashboardIndicatorRow[]
   results: SentResult[]
   outdated: OutdatedReport[]
   finalScores?: FinalScore[]
@@ -80,7 +80,7 @@ function selectAgreements(db: Reader, ability: Viewer, query: DashboardYearQuery
     .where('agreement.officialId', officialId === null ? 'is' : '=', officialId)
 }
 
-const loadAgreements = (db: Reader, ability: Viewer, query: DashboardYearQuery): Promise<YearAgreement[]> =>
+const loadAgreements = (db: Reader, ability: Viewer, query: DashboardYearQuery): Promise<DashboardAgreementRow[]> =>
   selectAgreements(db, ability, query)
     .select([
       'agreement.id',
@@ -99,7 +99,7 @@ const loadAgreements = (db: Reader, ability: Viewer, query: DashboardYearQuery):
     .orderBy('agreement.id')
     .execute()
 
-const loadIndicators = (db: Reader, ability: Viewer, query: DashboardYearQuery): Promise<YearIndicator[]> =>
+const loadIndicators = (db: Reader, ability: Viewer, query: DashboardYearQuery): Promise<DashboardIndicatorRow[]> =>
   selectAgreements(db, ability, query)
     .innerJoin('indicator', 'indicator.agreementId', 'agreement.id')
     // Skip indicators that a later version dropped, which have a weight of zero.

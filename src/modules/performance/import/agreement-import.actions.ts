@@ -13,7 +13,7 @@ import {addDays, addMonths, fiscalYearStart} from '#thai'
 import {buildRecordedByColumns} from '../agreement/agreement.actions.ts'
 import {agreements, findVisibleAgreement} from '../agreement/agreement.store.ts'
 import {formatAgreementMakerName, isAgreementInForce, parseAgreementPeriods} from '../agreement/agreement.ts'
-import {formatWeight, fullWeight} from '../decimal.ts'
+import {formatWeight, hundredPercentWeight} from '../decimal.ts'
 import {frameworkName} from '../framework/framework.ts'
 import {findAgreementDraft, lockAgreementDraft, saveDraftIndicators} from '../indicator/indicator.actions.ts'
 import {listUnitIndicatorOwners} from '../indicator/indicator.store.ts'
@@ -248,7 +248,7 @@ async function applyIndicators(
     else wanted.push(newIndicator(tx, id, {...fields, number: wanted.length + 1}))
   }
   const total = sumIndicatorWeights(wanted)
-  if (total > fullWeight) throw excessWeightRefusal(total)
+  if (total > hundredPercentWeight) throw excessWeightRefusal(total)
   await saveDraftIndicators(tx, draft, wanted)
   return draft.agreement
 }

@@ -16,7 +16,7 @@ import {
   formGroup,
   getPageReader,
   idParam,
-  type PageReader,
+  type PageViewerContext,
   type Routes,
   sendWorkbook,
   show,
@@ -25,7 +25,7 @@ import type {AgreementWithUnitName} from '../agreement/agreement.store.ts'
 import {buildAgreementCrumbs} from '../agreement/agreement-crumbs.ts'
 import {loadAgreementForAction, loadRequestedAgreement} from '../agreement/load-agreement.routes.ts'
 import {formatIndicatorValue} from '../dashboard/indicator-row.ts'
-import {fullWeight, indicatorValueScale} from '../decimal.ts'
+import {hundredPercentWeight, indicatorValueScale} from '../decimal.ts'
 import type {AgreementScale} from '../framework/framework.ts'
 import {findAgreementDraft, loadAgreementAsDraft} from '../indicator/indicator.actions.ts'
 import {listAgreementIndicators, loadIndicatorOwnerNames} from '../indicator/indicator.store.ts'
@@ -56,14 +56,14 @@ import {
 } from './columns.ts'
 import type {AgreementImportRow} from './read-rows.ts'
 
-const titleOf = (what: string, t: PageReader['t']): string =>
+const titleOf = (what: string, t: PageViewerContext['t']): string =>
   what === indicatorImportKind ? t('agreementImport.indicators') : t('agreementImport.results', {period: what})
 
 const tones = {refused: 'danger', new: 'good', changed: 'info', same: 'neutral', empty: 'neutral'} as const
 const outcomeSortOrder = {refused: 0, changed: 1, new: 2, same: 3, empty: 4}
 
 /** The result that a row would store, with the result that it replaces. */
-function figureText({figures}: AgreementImportRow<unknown>, t: PageReader['t']): string | null {
+function figureText({figures}: AgreementImportRow<unknown>, t: PageViewerContext['t']): string | null {
   if (!figures) return null
   const value = formatIndicatorValue(figures.value, figures, t)
   if (figures.before === null || figures.before === figures.value) return value
@@ -71,7 +71,12 @@ function figureText({figures}: AgreementImportRow<unknown>, t: PageReader['t']):
 }
 
 /** Shows what the workbook would change, before anything is changed. */
-function previewPage(agreement: AgreementWithUnitName, row: AgreementImportTable, writes: boolean, {t}: PageReader) {
+function previewPage(
+  agreement: AgreementWithUnitName,
+  row: AgreementImportTable,
+  writes: boolean,
+  {t}: PageViewerContext,
+) {
   const content = parseAgreementImportContent(row)
   const counts = countAgreementImportRows(content)
   const here = `${agreementImportsPath(agreement.id, row.what)}/${row.id}`
@@ -161,7 +166,7 @@ const indicatorsTemplate = (
     buildIndicatorImportColumns(scale),
     indicators.map((row) => ({
       name: row.name,
-      weight: row.weight / (fullWeight / 100),
+      weight: row.weight / (hundredPercentWeight / 100),
       measure: row.measure,
       direction: thai(`agreement.direction.${row.direction}`),
       ...Object.fromEntries(

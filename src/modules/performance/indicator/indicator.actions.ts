@@ -8,7 +8,7 @@ import {agreements} from '../agreement/agreement.store.ts'
 import {agreementChanges, findOpenAgreementChange} from '../agreement/change.store.ts'
 import {buildAgreementEdition, getEditionAfterChange} from '../agreement/change.ts'
 import {deleteCascadedWeight} from '../cascade/negotiation.store.ts'
-import {formatWeight, fullWeight} from '../decimal.ts'
+import {formatWeight, hundredPercentWeight} from '../decimal.ts'
 import type {AgreementScale} from '../framework/framework.ts'
 import type {AgreementChangeTable, AgreementTable, IndicatorTable, RollUpMethod} from '../tables.ts'
 import type {IndicatorInput} from './indicator.fields.ts'
@@ -240,14 +240,14 @@ export const buildWeightsVersionToken = (rows: readonly IndicatorTable[]): strin
 
 export function validateWeightsTotal(rows: readonly Pick<IndicatorTable, 'id'>[], total: number): Problem | null {
   const last = rows.at(-1)
-  if (total === fullWeight || !last) return null
-  const key = total < fullWeight ? 'underWhole' : 'overWhole'
-  const off = formatWeight(Math.abs(fullWeight - total))
+  if (total === hundredPercentWeight || !last) return null
+  const key = total < hundredPercentWeight ? 'underWhole' : 'overWhole'
+  const off = formatWeight(Math.abs(hundredPercentWeight - total))
   return {
     field: `weight-${last.id}`,
     message: {
       key: `agreement.problem.${key}`,
-      values: {total: formatWeight(total), [total < fullWeight ? 'lacks' : 'over']: off},
+      values: {total: formatWeight(total), [total < hundredPercentWeight ? 'lacks' : 'over']: off},
     },
   }
 }

@@ -1,14 +1,19 @@
 // The fields of an indicator, and those of its result for a period.
 import {field, type VersionedInput} from '#web'
 import {choice, optionalYesNo} from '#web/fields'
-import {fullWeight, indicatorValueDecimalPlaces, indicatorValueScale, weightDecimalPlaces} from '../decimal.ts'
+import {
+  hundredPercentWeight,
+  indicatorValueDecimalPlaces,
+  indicatorValueScale,
+  weightDecimalPlaces,
+} from '../decimal.ts'
 import {optionalDecimal, requiredDecimal} from '../decimal-field.ts'
 import type {IndicatorTable} from '../tables.ts'
 import type {ResultCalculationBasis} from './figures.ts'
 import {indicatorDirections} from './indicator.ts'
 import type {IndicatorFraction} from './measurement.ts'
 
-export const weightSchema = requiredDecimal({places: weightDecimalPlaces, min: 1, max: fullWeight})
+export const weightSchema = requiredDecimal({places: weightDecimalPlaces, min: 1, max: hundredPercentWeight})
 
 const valueSchema = optionalDecimal({places: indicatorValueDecimalPlaces})
 

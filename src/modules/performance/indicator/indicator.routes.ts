@@ -11,7 +11,7 @@ import {buildAgreementCrumbs} from '../agreement/agreement-crumbs.ts'
 import {formatIndicatorTargets} from '../agreement/change.ts'
 import {agreementCorrection} from '../agreement/from-paper.actions.ts'
 import {loadAgreementWithDraft, loadRequestedAgreement} from '../agreement/load-agreement.routes.ts'
-import {formatIndicatorNumber, formatWeight, fullWeight} from '../decimal.ts'
+import {formatIndicatorNumber, formatWeight, hundredPercentWeight} from '../decimal.ts'
 import type {IndicatorTable} from '../tables.ts'
 import {loadIndicatorBaselines} from './baseline.store.ts'
 import {
@@ -67,7 +67,7 @@ export function indicatorRoutes(router: Routes, deps: Deps): void {
     load: draftOf,
     ...indicatorForm,
     values({draft}) {
-      const left = fullWeight - sumIndicatorWeights(draft.indicators)
+      const left = hundredPercentWeight - sumIndicatorWeights(draft.indicators)
       return {weight: left > 0 ? formatWeight(left) : '', direction: 'rising'}
     },
     model: async (_, {page}) => ({...(await page()), removal: null}),

@@ -1,7 +1,7 @@
 // An indicator (ตัวชี้วัด): what is measured, its weight, and a target for each level of the agreement's scale.
 
 import type {Problem} from '#lib'
-import {formatIndicatorNumber, formatWeight, fullWeight} from '../decimal.ts'
+import {formatIndicatorNumber, formatWeight, hundredPercentWeight} from '../decimal.ts'
 import type {AgreementScale} from '../framework/framework.ts'
 import type {IndicatorDirection, IndicatorTable} from '../tables.ts'
 import {isPercentageIndicator} from './figures.ts'
@@ -66,8 +66,10 @@ export const sumIndicatorWeights = (rows: readonly Pick<IndicatorTable, 'weight'
 
 /** Validates that the total weight of an agreement's indicators does not exceed 100%. */
 export function validateWeightLimit(total: number, field: string): Problem[] {
-  if (total <= fullWeight) return []
-  return [buildProblem(field, 'overWhole', {total: formatWeight(total), over: formatWeight(total - fullWeight)})]
+  if (total <= hundredPercentWeight) return []
+  return [
+    buildProblem(field, 'overWhole', {total: formatWeight(total), over: formatWeight(total - hundredPercentWeight)}),
+  ]
 }
 
 /**
@@ -99,7 +101,9 @@ export function validateIndicatorsForSigning(
   if (counted.length === 0) return [{...buildProblem('', 'noIndicators'), id: null}]
   const total = sumIndicatorWeights(counted)
   return [
-    ...(total === fullWeight ? [] : [{...buildProblem('', 'notWhole', {total: formatWeight(total)}), id: null}]),
+    ...(total === hundredPercentWeight
+      ? []
+      : [{...buildProblem('', 'notWhole', {total: formatWeight(total)}), id: null}]),
     ...counted
       .filter((row) => !hasTargets(row, scale))
       .map(({id, number}) => ({...buildProblem('', 'noTargets', {number, scale}), id})),

@@ -62,7 +62,7 @@ export function getTargetsForPeriod(row: IndicatorTargetColumns, period: number)
 }
 
 /** Returns true if an interim period is scored against the full-year targets. */
-export function usesYearTargets(row: IndicatorTargetColumns, period: number): boolean {
+export function isScoredAgainstAnnualTargets(row: IndicatorTargetColumns, period: number): boolean {
   const {prorated, own} = parsePeriodTargets(row)
   return row.direction !== 'yes-no' && period < fullYearPeriod && !prorated && !own[period]
 }
@@ -92,7 +92,7 @@ const joinTargets = (targets: readonly number[]): string => targets.map(formatIn
 export function formatTargetsForPeriod(row: IndicatorTargetColumns, period: number, t: Translate): string {
   if (row.direction === 'yes-no') return t('agreement.direction.yes-no')
   const targets = joinTargets(getTargetsForPeriod(row, period))
-  return usesYearTargets(row, period) ? t('agreement.measurement.ofYear', {targets}) : targets
+  return isScoredAgainstAnnualTargets(row, period) ? t('agreement.measurement.ofYear', {targets}) : targets
 }
 
 /** Describes an indicator's period targets. Returns an empty string if every period uses the yearly targets. */

@@ -1,7 +1,7 @@
 import {can} from '#core'
 import type {FileView} from '#services/files'
 import {fiscalYearOf} from '#thai'
-import {type Column, fact, listPage, type PageReader, type PageReaderWithActor, pageHead} from '#web'
+import {type Column, fact, listPage, type PageReaderWithActor, type PageViewerContext, pageHead} from '#web'
 import type {AgreementWithUnitName} from '../agreement/agreement.store.ts'
 import {isAgreementInForce} from '../agreement/agreement.ts'
 import {buildAgreementCrumbs} from '../agreement/agreement-crumbs.ts'
@@ -33,7 +33,7 @@ import {indicatorPath, indicatorResultPath, indicatorsPath} from './result.ts'
 type IndicatorWithAgreement = {indicator: IndicatorTable; agreement: AgreementWithUnitName}
 
 /** Builds the breadcrumbs to the agreement or, if the user may not read it, to the list of their own indicators. */
-const buildCrumbs = ({agreement}: IndicatorWithAgreement, {ability, t}: Pick<PageReader, 'ability' | 't'>) =>
+const buildCrumbs = ({agreement}: IndicatorWithAgreement, {ability, t}: Pick<PageViewerContext, 'ability' | 't'>) =>
   can(ability, 'read', 'Agreement', agreement)
     ? buildAgreementCrumbs(agreement, t)
     : [{label: t('agreement.own.title'), href: indicatorsPath}]
@@ -41,7 +41,7 @@ const buildCrumbs = ({agreement}: IndicatorWithAgreement, {ability, t}: Pick<Pag
 /** The texts and crumbs of the form for the result of a period. */
 export function buildResultFormHeader(
   record: IndicatorWithAgreement & {period: number},
-  reader: Pick<PageReader, 'ability' | 't'>,
+  reader: Pick<PageViewerContext, 'ability' | 't'>,
 ) {
   const {indicator, period} = record
   const {t} = reader
@@ -66,7 +66,7 @@ export type IndicatorPageData = IndicatorWithAgreement & {
 export const formatResultWithUnit = (
   {direction, measure}: IndicatorTable,
   {value, score}: IndicatorResultTable,
-  t: PageReader['t'],
+  t: PageViewerContext['t'],
 ) => {
   if (score === null) return t('agreement.field.notDue')
   if (value === null) return t('agreement.noData')
@@ -78,7 +78,7 @@ export const formatResultWithUnit = (
 export function buildResultAssessmentView(
   indicator: IndicatorTable,
   result: IndicatorResultTable | null | undefined,
-  t: PageReader['t'],
+  t: PageViewerContext['t'],
 ) {
   if (!result || result.assessedValue === null) return null
   const value = formatResultWithUnit(indicator, withAssessedFigures(result), t)
@@ -88,7 +88,7 @@ export function buildResultAssessmentView(
 /**
  * Describes how a result was calculated, such as `206 ÷ 250`, and how it differs from the results of lower agreements.
  */
-export function describeResultCalculation(row: IndicatorProgress, t: PageReader['t']): string | null {
+export function describeResultCalculation(row: IndicatorProgress, t: PageViewerContext['t']): string | null {
   if (!row.result) return null
   const {numerator, denominator, rollUp} = row.result
   const parts =
@@ -101,7 +101,7 @@ export function describeResultCalculation(row: IndicatorProgress, t: PageReader[
 }
 
 /** Builds the model of an indicator's page, `/indicators/:id`. */
-export function indicatorPage(read: IndicatorPageData, reader: PageReader) {
+export function indicatorPage(read: IndicatorPageData, reader: PageViewerContext) {
   const {indicator, agreement, owner, reports, results, evidence} = read
   const {ability, t} = reader
   const writes = isAgreementInForce(agreement) && canReportIndicator(ability, agreement, indicator)

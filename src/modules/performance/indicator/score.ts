@@ -1,6 +1,6 @@
 // Scores an indicator by interpolating between the targets of its levels, never below the lowest or above the highest.
 
-import {fullWeight, multiplyDivideRounded, scoreUnitsPerPoint} from '../decimal.ts'
+import {hundredPercentWeight, multiplyDivideRounded, scoreUnitsPerPoint} from '../decimal.ts'
 import type {AgreementScale} from '../framework/framework.ts'
 import type {IndicatorDirection} from '../tables.ts'
 
@@ -71,6 +71,6 @@ export function calculateWeightedScore(rows: readonly {weight: number; score: nu
   return {
     score: reported === 0 ? null : multiplyDivideRounded(sum, 1, reported),
     reported,
-    complete: reported === fullWeight,
+    complete: reported === hundredPercentWeight,
   }
 }

@@ -10,21 +10,21 @@ import {
   markFromPaper,
   type OnPaperHandler,
   type PaperEntryTarget,
-  type RecordingContext,
   type ScannedPaper,
+  type SignerCheckContext,
 } from '#services/from-paper'
 import type {ImportHandler, ImportParameters} from '#services/imports'
 import {listDisabledModules} from '#services/settings'
 import type {Day} from '#thai'
-import {deleteAppraisalReviews, listAppraisalShares} from '../appraisal/appraisal.store.ts'
+import {deleteAppraisalReviews, listAppraisalSegments} from '../appraisal/appraisal.store.ts'
 import {appraisalResultSubject, isImportedAppraisal} from '../appraisal/appraisal.ts'
 import {addResultsToPersonnelFiles, removeResultFromPersonnelFile} from '../appraisal/file-results.actions.ts'
-import {deleteAppraisalShares, listFullyReleasedOpenRounds, listRoundAppraisals} from '../appraisal/forms.store.ts'
+import {deleteAppraisalSegments, listFullyReleasedOpenRounds, listRoundAppraisals} from '../appraisal/forms.store.ts'
 import {buildAppraisalPositionAndWeights} from '../appraisal/new-form.ts'
-import {appraisalForms, appraisalResultEntity, appraisalShares} from '../appraisal/records.store.ts'
+import {appraisalForms, appraisalResultEntity, appraisalSegments} from '../appraisal/records.store.ts'
 import {findGradeForScore} from '../appraisal/score.ts'
 import {formatAppraisalScore} from '../appraisal/share-card.page.ts'
-import type {AppraisalRoundTable, AppraisalShareTable} from '../appraisal/tables.ts'
+import type {AppraisalRoundTable, AppraisalSegmentTable} from '../appraisal/tables.ts'
 import {
   canManageRoundPaperRecord,
   loadRoundSigningPolicy,
@@ -121,7 +121,7 @@ const noSuperiors = {
  * score.
  */
 async function loadScoresSigningPolicy(
-  typing: RecordingContext,
+  typing: SignerCheckContext,
   on: PaperEntryTarget,
   scored: {officialId: string; score: number | null}[],
 ) {
@@ -213,9 +213,9 @@ export async function prepareRoundsForScoreImport(tx: Tx, deps: Deps, roundIds: 
  * self-assessment.
  * @returns The IDs of the segments to delete, if the appraisal was never started.
  */
-async function closeShares(tx: Tx, own: readonly AppraisalShareTable[]): Promise<string[]> {
+async function closeShares(tx: Tx, own: readonly AppraisalSegmentTable[]): Promise<string[]> {
   if (own.every(({state}) => state === 'agreeing')) return own.map(({id}) => id)
-  for (const share of own) if (share.state !== 'scored') await appraisalShares.update(tx, share, {state: 'scored'})
+  for (const share of own) if (share.state !== 'scored') await appraisalSegments.update(tx, share, {state: 'scored'})
   return []
 }
 
@@ -261,7 +261,7 @@ async function recordResults(
     } else if (person)
       added.push({...buildAppraisalPositionAndWeights(round, person), ...result, unitId: person.unitId})
   }
-  await deleteAppraisalShares(tx.db, dropped)
+  await deleteAppraisalSegments(tx.db, dropped)
   if (added.length > 0) await appraisalResultEntity.addAll(tx, added, 'recorded-from-paper')
   await syncAppraisalRoundState(tx, round, 'scores-recorded', {count: taken.length})
   await addResultsToPersonnelFiles(tx, round)
@@ -277,14 +277,14 @@ export async function withdrawImportedScore(tx: Tx, {id, roundId}: {id: string; 
   const form = await appraisalForms.lockForUpdate(tx, id, 'edit', null)
   if (await isOwnFile(tx, form.officialId)) throw forbidden()
   if (!isImportedAppraisal(form)) throw conflict('paperScores.problem.notFromPaper')
-  const own = await listAppraisalShares(tx.db, id)
+  const own = await listAppraisalSegments(tx.db, id)
   if (own.length > 0) {
     // The imported total may have replaced ratings entered in Mukda. Those ratings are kept, so that the appraiser can
     // submit them again.
     const reopened = {state: 'under-way', scoredAt: null, scoredByName: null, onPaper: 0} as const
     const closedByTotal = own.filter(({scoredAt}) => scoredAt === null)
     for (const share of closedByTotal.length > 0 ? closedByTotal : own)
-      await appraisalShares.update(tx, share, reopened)
+      await appraisalSegments.update(tx, share, reopened)
     await deleteAppraisalReviews(tx.db, id)
     const unscored = {state: 'under-way', score: null, grade: null, scoredAt: null, toldOn: null} as const
     await appraisalResultEntity.change(tx, form, unscored, 'withdrawn', {reason})

@@ -3,7 +3,7 @@
 import {assertUnchanged, can, type Deps, type Translate} from '#core'
 import {forbidden, notFound} from '#lib'
 import {decodeRowPosition, type ParsedTable} from '#lib/tables'
-import {createSignerSuggestions, paperFields} from '#services/from-paper'
+import {commonPaperRecordFields, createSignerSuggestions} from '#services/from-paper'
 import {
   addRowNote,
   buildImportFormOptions,
@@ -91,7 +91,7 @@ export function paperScoresRoutes(router: Routes, deps: Deps): void {
       }
     },
     fields: {
-      ...paperFields,
+      ...commonPaperRecordFields,
       doneOn: field.date({
         label: 'paperScores.field.toldOn',
         help: 'paperScores.field.toldOnHelp',

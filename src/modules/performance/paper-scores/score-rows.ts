@@ -9,14 +9,14 @@ import {buildFieldError} from '#web/fields'
 import {appraisalSubject, isScoredAndReleased} from '../appraisal/appraisal.ts'
 import {
   listOfficialsToAppraise,
-  listRoundAppraisalShares,
+  listRoundAppraisalSegments,
   listRoundAppraisals,
   loadOverlappingAppraisalCheck,
 } from '../appraisal/forms.store.ts'
 import {listRoundUnitIds, loadAppraisalHierarchy} from '../appraisal/hierarchy.store.ts'
 import {findGradeForScore} from '../appraisal/score.ts'
 import type {AppraisalRoundTable} from '../appraisal/tables.ts'
-import {fullWeight, weightDecimalPlaces} from '../decimal.ts'
+import {hundredPercentWeight, weightDecimalPlaces} from '../decimal.ts'
 import {requiredDecimal} from '../decimal-field.ts'
 import {normaliseImportText, parseRowWithFields} from '../import/read-rows.ts'
 import {listUnitIdsWithOwnRound} from '../round/round.store.ts'
@@ -24,7 +24,10 @@ import {parseRatingBands} from '../round/round.ts'
 import {type ScoreImportRow, scoreImportFormat} from './paper-scores.ts'
 
 const scoreFields = {
-  score: field.custom({kind: 'number'}, requiredDecimal({places: weightDecimalPlaces, min: 0, max: fullWeight})),
+  score: field.custom(
+    {kind: 'number'},
+    requiredDecimal({places: weightDecimalPlaces, min: 0, max: hundredPercentWeight}),
+  ),
 }
 
 const buildProblem = (at: string, key: string, values = {}) => buildFieldError(at, `paperScores.problem.${key}`, values)
@@ -54,7 +57,7 @@ export async function loadScoreImportContext({db, ability}: ReadContext, round: 
     (await listOfficialsToAppraise(db, unitIds, round.staffKind)).map((person) => [person.id, person]),
   )
   const known = new Map((await listRoundAppraisals(db, round.id)).map((form) => [form.officialId, form]))
-  const shares = await listRoundAppraisalShares(db, round.id)
+  const shares = await listRoundAppraisalSegments(db, round.id)
   const isElsewhere = await loadOverlappingAppraisalCheck(db, round)
 
   function obstacle(officialId: string): string | null {

@@ -23,7 +23,7 @@ import {levelPointsByScale} from '../indicator/score.ts'
 import type {AgreementTable, IndicatorTable} from '../tables.ts'
 import {findAgreementPaperSigner, loadAgreementWithIndicators} from './paper.store.ts'
 
-export const thai = translator('th')
+export const translateToThai = translator('th')
 export const formatAgreementDate = (day: Day): string => formatDay(day, 'th', 'long')
 
 const buildSignatureBlock = (name: string, post: string, as: string, signedOn: Day | null) => ({
@@ -115,7 +115,7 @@ function agreementDocument(
     levels: levelPointsByScale[scale].map((points) => String(points / scoreUnitsPerPoint)),
     items: indicators.map((indicator) => annexRow(indicator, levelPointsByScale[scale].length)),
     measurements: indicators.flatMap((row) =>
-      describeIndicatorMeasurement(row, thai).map((line) => `ตัวชี้วัดที่ ${row.number}: ${line}`),
+      describeIndicatorMeasurement(row, translateToThai).map((line) => `ตัวชี้วัดที่ ${row.number}: ${line}`),
     ),
     total: formatWeight(indicators.reduce((sum, {weight}) => sum + weight, 0)),
   }
@@ -129,7 +129,7 @@ function annexRow({number, name, measure, weight, direction, targets, dataSource
   const values = readJson(targets)
   const at = (level: number): string => {
     if (direction !== 'yes-no') return values[level] === undefined ? '-' : formatIndicatorNumber(values[level])
-    return level === 0 ? thai('layout.no') : level === levels - 1 ? thai('layout.yes') : '-'
+    return level === 0 ? translateToThai('layout.no') : level === levels - 1 ? translateToThai('layout.yes') : '-'
   }
   return {
     place: number,

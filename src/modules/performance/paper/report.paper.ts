@@ -12,12 +12,17 @@ import {formatIndicatorValue, formatTopTarget} from '../dashboard/indicator-row.
 import {getReportingPeriodEnd} from '../dashboard/scoring.ts'
 import {formatScore, formatWeight, scoreUnitsPerPoint} from '../decimal.ts'
 import {frameworkName} from '../framework/framework.ts'
-import {usesYearTargets} from '../indicator/measurement.ts'
+import {isScoredAgainstAnnualTargets} from '../indicator/measurement.ts'
 import {describeResultCalculation} from '../indicator/result.page.ts'
 import {highestScore} from '../indicator/score.ts'
-import {calculatePeriodScore, formatWeightedScore, getReportProgress, sumWeightNotDue} from '../report/report.ts'
+import {
+  calculatePeriodScore,
+  formatWeightedScore,
+  getReportProgress,
+  sumNotDueIndicatorWeights,
+} from '../report/report.ts'
 import type {AgreementReportTable, AgreementTable, IndicatorResultTable, IndicatorTable} from '../tables.ts'
-import {formatAgreementDate, thai} from './agreement.paper.ts'
+import {formatAgreementDate, translateToThai} from './agreement.paper.ts'
 import {
   agreementReportById,
   findAgreementPaperSigner,
@@ -82,13 +87,13 @@ export function buildAgreementReportDocument({
 }: ReportPayload) {
   const rows = getReportProgress(report ?? {period, progress: null}, indicators, results)
   const {score, reported} = calculatePeriodScore(rows)
-  const weight = sumWeightNotDue(rows)
-  const notDue = weight > 0 ? ` ${thai('agreement.report.notDue', {weight: formatWeight(weight)})}` : ''
+  const weight = sumNotDueIndicatorWeights(rows)
+  const notDue = weight > 0 ? ` ${translateToThai('agreement.report.notDue', {weight: formatWeight(weight)})}` : ''
   const {fiscalYear, scale, makerName, makerPost} = agreement
   // An 'acting for' prefix applies only to the person who made the agreement, so it is removed for any other signer.
   const post = signer === makerName ? makerPost : makerPost.replace(/^.*(ราชการแทน|รักษาการในตำแหน่ง)\s*/, '')
   const full = highestScore(report?.scale ?? scale) / scoreUnitsPerPoint
-  const missing = thai('setting.records.missing')
+  const missing = translateToThai('setting.records.missing')
   return {
     title: `รายงานการประเมินผลตนเอง รอบ ${period} เดือน ${unit} ปีงบประมาณ พ.ศ. ${fiscalYear}`,
     crumbs: [],
@@ -102,12 +107,12 @@ export function buildAgreementReportDocument({
         ? `${frameworkName(agreement.framework, 'th')} ยังไม่มีผลการดำเนินงานของรอบนี้`
         : `${frameworkName(agreement.framework, 'th')} ได้คะแนน ${formatScore(score)} จาก ${full} คะแนน จากตัวชี้วัดที่รายงานแล้วน้ำหนักร้อยละ ${formatWeight(reported)}${notDue}`,
     items: rows.map(({indicator, result}) => {
-      const value = result ? formatIndicatorValue(result.value, indicator, thai) : '-'
+      const value = result ? formatIndicatorValue(result.value, indicator, translateToThai) : '-'
       return {
         place: indicator.number,
         name: `${indicator.name} (${indicator.measure})`,
         weight: formatWeight(indicator.weight),
-        target: `${formatTopTarget(indicator, period, thai)}${usesYearTargets(indicator, period) ? ' (ทั้งปี)' : ''}`,
+        target: `${formatTopTarget(indicator, period, translateToThai)}${isScoredAgainstAnnualTargets(indicator, period) ? ' (ทั้งปี)' : ''}`,
         // Use a short label for 'not due', because a numeric column does not wrap. The full wording is in the notes.
         value: result?.score === null ? 'รอวัดผล' : value,
         score: formatOptionalScore(result?.score) ?? '-',
@@ -116,11 +121,12 @@ export function buildAgreementReportDocument({
     }),
     notes: rows.flatMap((row) => {
       const {indicator, result, sources} = row
-      const waits = result?.score === null && thai('agreement.field.notDue')
+      const waits = result?.score === null && translateToThai('agreement.field.notDue')
       const counts = result?.rollUp && sources && {count: Object.keys(sources.values).length, of: sources.of}
-      const carried = counts && thai('agreement.grid.carried', counts)
+      const carried = counts && translateToThai('agreement.grid.carried', counts)
       const note =
-        result && [waits, describeResultCalculation(row, thai), carried, result.note].filter(Boolean).join(' · ')
+        result &&
+        [waits, describeResultCalculation(row, translateToThai), carried, result.note].filter(Boolean).join(' · ')
       return note ? [`ตัวชี้วัดที่ ${indicator.number}: ${note}`] : []
     }),
     texts: report

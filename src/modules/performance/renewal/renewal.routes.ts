@@ -2,16 +2,16 @@ import {canSome, type Deps} from '#core'
 import {forbidden, notFound} from '#lib'
 import {addDays, fiscalYearOf} from '#thai'
 import {
+  buildCheckboxListPage,
+  bulkSelectionFields,
   type Ctx,
   formGroup,
   getPageReader,
-  type PageReader,
+  type PageViewerContext,
   pageHead,
   parseQueryParams,
   type Routes,
   readPageOffset,
-  tickFields,
-  tickPage,
   toRowSelection,
   validateRowSelection,
 } from '#web'
@@ -36,7 +36,7 @@ export function agreementRenewalRoutes(router: Routes, deps: Deps): void {
       if (!years.includes(year)) throw notFound()
       return {year, years}
     },
-    fields: tickFields,
+    fields: bulkSelectionFields,
     view: 'ticks',
     async model({year, years}, shown, ctx) {
       const reader = getPageReader(ctx, deps)
@@ -53,7 +53,7 @@ export function agreementRenewalRoutes(router: Routes, deps: Deps): void {
         act: {verb: t('agreement.renewal.submit'), total: plan.filter(({hasWork}) => hasWork).length},
       }
       const before = readPageOffset(ctx)
-      return tickPage(
+      return buildCheckboxListPage(
         place,
         plan.slice(before).map((each) => buildRenewalRow(each, reader)),
         before,
@@ -68,7 +68,10 @@ export function agreementRenewalRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-function buildRenewalRow(renewal: Awaited<ReturnType<typeof planAgreementRenewals>>[number], {t, lang}: PageReader) {
+function buildRenewalRow(
+  renewal: Awaited<ReturnType<typeof planAgreementRenewals>>[number],
+  {t, lang}: PageViewerContext,
+) {
   const {id, source, target, state, names, owners, hasWork} = renewal
   const {filled, emptied} = Object.groupBy(owners, ({ownerOfficialId}) => (ownerOfficialId ? 'filled' : 'emptied'))
   const renamed = (key: string, name?: string) =>

@@ -1,11 +1,11 @@
 import {can, type Translate} from '#core'
 import {buildAcceptAttribute} from '#lib/file-kinds'
 import type {FileView} from '#services/files'
-import {type Fields, type FormModel, field, type PageReader, rowField} from '#web'
+import {type Fields, type FormModel, field, type PageViewerContext, rowField} from '#web'
 import {
   type CascadedResult,
-  hasComparableMeasure,
-  lacksFractionParts,
+  hasSameUnitOfMeasure,
+  lacksNumeratorAndDenominator,
   listCombinableResults,
   rollUpMethods,
 } from '../cascade/roll-up.ts'
@@ -89,7 +89,7 @@ export const buildResultGridView = (
   {rows, period, results}: ResultGrid,
   form: FormModel,
   files: Map<string, FileView[]>,
-  {ability, t}: PageReader,
+  {ability, t}: PageViewerContext,
 ) =>
   rows.map((row) => {
     const {indicator, result, carriers, offer, mayWait} = row
@@ -123,13 +123,13 @@ function formatCascadedResult(indicator: IndicatorTable, carrier: CascadedResult
   const {isSent, value, numerator, denominator, weight, measure} = carrier
   if (!isSent) return t('agreement.report.open')
   if (carrier.notDue) return t('agreement.field.notDue')
-  if (lacksFractionParts(indicator, carrier))
+  if (lacksNumeratorAndDenominator(indicator, carrier))
     return `${formatIndicatorValue(value, carrier, t)} · ${t('agreement.grid.noParts')}`
   const fraction =
     numerator === null || denominator === null
       ? ''
       : ` (${formatIndicatorNumber(numerator)} ÷ ${formatIndicatorNumber(denominator)})`
-  const use = hasComparableMeasure(indicator, carrier)
+  const use = hasSameUnitOfMeasure(indicator, carrier)
     ? t('cascade.ownWeight', {weight: formatWeight(weight)})
     : t('agreement.grid.otherMeasure', {measure})
   return `${formatIndicatorValue(value, carrier, t)}${fraction} · ${use}`

@@ -19,7 +19,7 @@ import {
   type ResultFigures,
   validateResultFigures,
 } from '../indicator/figures.ts'
-import {usesYearTargets} from '../indicator/measurement.ts'
+import {isScoredAgainstAnnualTargets} from '../indicator/measurement.ts'
 import type {AgreementTable, IndicatorResultTable, IndicatorTable} from '../tables.ts'
 import {agreementReportPath, buildPeriodProgress, type IndicatorProgress} from './report.ts'
 import {describeValuesMissingFromRollUp} from './sources.ts'
@@ -70,7 +70,7 @@ export function buildResultGrid(
     const used = results.find(({indicatorId, rollUp}) => indicatorId === indicator.id && rollUp)?.rollUp
     const mayWait =
       period < Math.max(...parseAgreementPeriods({periods})) &&
-      (indicator.direction === 'yes-no' || usesYearTargets(indicator, period)) &&
+      (indicator.direction === 'yes-no' || isScoredAgainstAnnualTargets(indicator, period)) &&
       !findPreviousResult(results, indicator.id, period)
     return {
       ...row,
@@ -144,7 +144,7 @@ export function findChangedResultRows(grid: ResultGrid, inputs: readonly ResultG
  * Lists confirmation prompts for unlikely values, and for rolled-up results that are incomplete or have changed since
  * they were saved.
  */
-export function listResultGridConfirmations(grid: ResultGrid, inputs: readonly ResultGridRowInput[]): Message[] {
+export function listResultGridConfirmationPrompts(grid: ResultGrid, inputs: readonly ResultGridRowInput[]): Message[] {
   const changed = findChangedResultRows(grid, inputs)
   const doubts = changed.flatMap(({indicator, result, carriers, next}) => {
     const {value, rollUp} = next

@@ -24,7 +24,7 @@ export type OutdatedReport = {agreementId: string; period: number; score: number
  * Returns how the lower agreements' results have changed since a result was recorded, with the current rolled-up
  * `value`. Returns null if they still match.
  */
-export function detectCascadedChange(
+export function detectRolledUpResultChange(
   {indicator, result, sources}: IndicatorProgress,
   carriers: readonly CascadedResult[] = [],
 ) {
@@ -52,7 +52,10 @@ export function detectOutdatedReport(
   progress: readonly IndicatorProgress[],
   carriers: ReadonlyMap<string, CascadedResult[]>,
 ): OutdatedReport | null {
-  const rows = progress.map((row) => ({...row, change: detectCascadedChange(row, carriers.get(row.indicator.id))}))
+  const rows = progress.map((row) => ({
+    ...row,
+    change: detectRolledUpResultChange(row, carriers.get(row.indicator.id)),
+  }))
   const changes = new Map(rows.flatMap(({indicator, change}) => (change ? [[indicator.id, change.message]] : [])))
   if (changes.size === 0) return null
   const {score} = calculateWeightedScore(

@@ -12,12 +12,12 @@ import type {Day} from '#thai'
 import {field, type VersionedInput} from '#web'
 import {agreementById, agreements} from '../agreement/agreement.store.ts'
 import {agreementSubject, isAgreementInForce} from '../agreement/agreement.ts'
-import {loadAgreementConflictsOfInterest, loadMakerSigningPolicy} from '../agreement/signer.actions.ts'
+import {loadAgreementConflictsOfInterest, loadResponsiblePartySigningPolicy} from '../agreement/signer.actions.ts'
 import {assertReportingPeriodOpen, recordIndicatorResult} from '../indicator/result.actions.ts'
 import {agreementReportTemplate} from '../paper/report.paper.ts'
 import type {AgreementReportTable} from '../tables.ts'
 import {findChangedResultRows, type ResultGridRowInput, validateResultGrid} from './grid.ts'
-import {detectCascadedChange} from './outdated.ts'
+import {detectRolledUpResultChange} from './outdated.ts'
 import {
   agreementReports,
   listAgreementReports,
@@ -26,7 +26,7 @@ import {
   lockAgreementReport,
 } from './report.store.ts'
 import {calculatePeriodScore} from './report.ts'
-import {withCascadedSources} from './sources.ts'
+import {withRollUpSourceValues} from './sources.ts'
 
 export const agreementReportFields = {
   achievements: field.textarea(20_000, {rows: 8}),
@@ -69,8 +69,8 @@ export async function submitAgreementReport(
   if (report.sentOn !== null) throw conflict('agreement.problem.reported')
   if (tx.today < report.endsOn) throw conflict('agreement.problem.periodNotOver')
   const {rows} = await loadResultGrid(tx.db, agreement, period)
-  const progress = rows.map((row) => withCascadedSources(row, row.carriers))
-  const changes = rows.flatMap((row) => detectCascadedChange(row, row.carriers)?.message ?? [])
+  const progress = rows.map((row) => withRollUpSourceValues(row, row.carriers))
+  const changes = rows.flatMap((row) => detectRolledUpResultChange(row, row.carriers)?.message ?? [])
   const missing = progress.filter(({result}) => result === null)
   const problems = [
     ...missing.map(({indicator: {number}}) => ({
@@ -167,7 +167,7 @@ export const agreementReportOnPaperHandler: OnPaperHandler = {
   // Flag a conflict of interest if the user enters the paper report on their own agreement, because the date that they
   // enter decides whether the report was late.
   async power(typing, on) {
-    const power = await loadMakerSigningPolicy(typing, on)
+    const power = await loadResponsiblePartySigningPolicy(typing, on)
     return {
       ...power,
       isOwnMatter: hasInterestInDocument(typing.actor, await loadAgreementConflictsOfInterest(typing, on.subjectId)),

@@ -1,16 +1,16 @@
 import {can} from '#core'
 import type {Message} from '#lib'
-import {callout, confirmButton, type FormState, type PageReader, pageHead} from '#web'
+import {callout, confirmButton, type FormState, type PageViewerContext, pageHead} from '#web'
 import type {AgreementWithUnitName} from '../agreement/agreement.store.ts'
 import {agreementPath} from '../agreement/agreement.ts'
 import {buildAgreementCrumbs, formatShortAgreementTitle} from '../agreement/agreement-crumbs.ts'
 import {formatOptionalScore} from '../agreement/agreements.page.ts'
 import {formatIndicatorTargets} from '../agreement/change.ts'
 import type {CascadedResult} from '../cascade/roll-up.ts'
-import {formatWeight, fullWeight} from '../decimal.ts'
+import {formatWeight, hundredPercentWeight} from '../decimal.ts'
 import {agreementImportsPath} from '../import/agreement-import.ts'
 import {resultAssessmentPath} from '../indicator/assessment.ts'
-import {getTargetsForPeriod, usesYearTargets} from '../indicator/measurement.ts'
+import {getTargetsForPeriod, isScoredAgainstAnnualTargets} from '../indicator/measurement.ts'
 import {buildResultAssessmentView, describeResultCalculation, formatResultWithUnit} from '../indicator/result.page.ts'
 import {indicatorPath, indicatorResultPath} from '../indicator/result.ts'
 import type {AgreementReportTable, IndicatorResultTable, IndicatorTable} from '../tables.ts'
@@ -20,16 +20,16 @@ import {
   agreementReportPath,
   buildAgreementReportBadge,
   calculatePeriodScore,
+  formatIndicatorWeightNotDue,
   formatRevisedScore,
   formatWeightedScore,
-  formatWeightNotDue,
   getAgreementReportStatus,
   getReportProgress,
   getReportVerificationState,
   type IndicatorProgress,
-  sumWeightNotDue,
+  sumNotDueIndicatorWeights,
 } from './report.ts'
-import {describeReportRollUpOmissions, withCascadedSources} from './sources.ts'
+import {describeReportRollUpOmissions, withRollUpSourceValues} from './sources.ts'
 
 type ReportPageData = {
   agreement: AgreementWithUnitName
@@ -44,7 +44,7 @@ type ReportPageData = {
 }
 
 /** Builds the page of a self-assessment report (รายงานการประเมินตนเอง), `/agreements/:id/reports/:period`. */
-export function reportPage(data: ReportPageData, reader: PageReader) {
+export function reportPage(data: ReportPageData, reader: PageViewerContext) {
   const {agreement, report, progress, indicators, results, carriers, formState} = data
   const {ability, today, t} = reader
   const path = agreementReportPath(agreement.id, report.period)
@@ -55,10 +55,10 @@ export function reportPage(data: ReportPageData, reader: PageReader) {
   const state = getAgreementReportStatus(report)
   const textOf = (text: string | null) => (sent || reports ? text : null)
   const {score, reported} = calculatePeriodScore(progress)
-  const notDue = sumWeightNotDue(progress)
-  const complete = reported + notDue === fullWeight
+  const notDue = sumNotDueIndicatorWeights(progress)
+  const complete = reported + notDue === hundredPercentWeight
   const outdated = detectOutdatedReport({...report, scale: report.scale ?? agreement.scale}, progress, carriers)
-  const rows = sent ? progress : progress.map((row) => withCascadedSources(row, carriers.get(row.indicator.id)))
+  const rows = sent ? progress : progress.map((row) => withRollUpSourceValues(row, carriers.get(row.indicator.id)))
   const questions = rows
     .flatMap((row) => describeReportRollUpOmissions('question', row))
     .map(({key, values}) => t(key, values))
@@ -117,7 +117,7 @@ export function reportPage(data: ReportPageData, reader: PageReader) {
         {...indicator, targets: JSON.stringify(getTargetsForPeriod(indicator, report.period))},
         t,
       ),
-      hasYearTargets: usesYearTargets(indicator, report.period),
+      hasYearTargets: isScoredAgainstAnnualTargets(indicator, report.period),
       // This link is for API clients. Users enter results in the grid.
       record: writes
         ? {href: indicatorResultPath(indicator.id, report.period), label: getResultLinkLabel(result, t)}
@@ -143,21 +143,21 @@ export function reportPage(data: ReportPageData, reader: PageReader) {
   }
 }
 
-const getResultLinkLabel = (result: IndicatorProgress['result'], t: PageReader['t']) =>
+const getResultLinkLabel = (result: IndicatorProgress['result'], t: PageViewerContext['t']) =>
   t(result ? 'agreement.result.correct' : 'agreement.result.title')
 
 function button(
   name: string,
   action: string,
   {version}: AgreementReportTable,
-  t: PageReader['t'],
+  t: PageViewerContext['t'],
   more: string[] = [],
 ) {
   const what = [...more, t(`agreement.report.${name}What`)].join(' ')
   return confirmButton({action, label: t(`agreement.report.${name}`), what, version}, t)
 }
 
-export function formatReportVerification(report: AgreementReportTable, t: PageReader['t']): string | null {
+export function formatReportVerification(report: AgreementReportTable, t: PageViewerContext['t']): string | null {
   const key =
     getReportVerificationState(report) === 'verified'
       ? 'agreement.report.verifiedBy'
@@ -166,7 +166,7 @@ export function formatReportVerification(report: AgreementReportTable, t: PageRe
 }
 
 /** Builds the notice that explains why a report was returned, or that the user can see it only after submission. */
-function buildNotice({sentOn, returnReason}: AgreementReportTable, reports: boolean, t: PageReader['t']) {
+function buildNotice({sentOn, returnReason}: AgreementReportTable, reports: boolean, t: PageViewerContext['t']) {
   if (sentOn !== null) return null
   if (!reports) return callout('info', null, t('agreement.report.onlySent'))
   if (returnReason === null) return null
@@ -184,7 +184,7 @@ type OfAgreement = {
 export function buildAgreementReportRow(
   report: AgreementReportTable,
   {row, indicators, results, outdated}: OfAgreement,
-  {today, t}: PageReader,
+  {today, t}: PageViewerContext,
 ) {
   const progress = getReportProgress(report, indicators, results)
   const done = progress.filter(({result}) => result?.score != null).length
@@ -200,7 +200,7 @@ export function buildAgreementReportRow(
       ? t('agreement.report.onScale', {score, scale: t(`agreement.scale.${report.scale}`)})
       : score,
     revisedScore: formatRevisedScore(report, indicators, results),
-    notDue: formatWeightNotDue(sumWeightNotDue(progress), t),
+    notDue: formatIndicatorWeightNotDue(sumNotDueIndicatorWeights(progress), t),
     badge: buildAgreementReportBadge(report, today, t, isOutdated),
   }
 }

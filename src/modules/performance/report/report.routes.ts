@@ -1,7 +1,7 @@
 import {can, type Deps} from '#core'
 import {conflict, forbidden, notFound} from '#lib'
 import {listFileViewsByRecord} from '#services/files'
-import {createSignerSuggestions, paperFields} from '#services/from-paper'
+import {commonPaperRecordFields, createSignerSuggestions} from '#services/from-paper'
 import {type Ctx, type FormState, field, formGroup, getPageReader, initialFormState, type Routes, show} from '#web'
 import {buildAgreementCrumbs, formatShortAgreementTitle} from '../agreement/agreement-crumbs.ts'
 import {loadRequestedAgreement} from '../agreement/load-agreement.routes.ts'
@@ -10,7 +10,7 @@ import {listAgreementIndicators} from '../indicator/indicator.store.ts'
 import {listAgreementResults} from '../indicator/result.store.ts'
 import {indicatorResultSubject} from '../indicator/result.ts'
 import {buildResultGridFields, buildResultGridValues, buildResultGridView} from './grid.page.ts'
-import {listResultGridConfirmations, resultGridPath, validateResultGrid} from './grid.ts'
+import {listResultGridConfirmationPrompts, resultGridPath, validateResultGrid} from './grid.ts'
 import {
   agreementReportFields,
   recordAgreementReportFromLetter,
@@ -77,7 +77,7 @@ export function agreementReportRoutes(router: Routes, deps: Deps): void {
       return {...page, rows: buildResultGridView(grid, page.form, files, reader)}
     },
     check: ({rows = []}, {grid}) => validateResultGrid(grid, rows),
-    questions: ({grid}, {rows}) => listResultGridConfirmations(grid, rows),
+    questions: ({grid}, {rows}) => listResultGridConfirmationPrompts(grid, rows),
     run: (tx, {agreement, report}, {rows}, {version}) =>
       saveResultGrid(tx, agreement.id, report.period, {rows, version}),
     flash: (count) => ({key: 'agreement.said.resultsRecorded', values: {count}}),
@@ -115,7 +115,7 @@ export function agreementReportRoutes(router: Routes, deps: Deps): void {
   form('letter', {
     path: `${reportRoutePattern}/from-paper`,
     load: reportTo('reopen'),
-    fields: {...paperFields, ...agreementReportFields},
+    fields: {...commonPaperRecordFields, ...agreementReportFields},
     widgets: ({agreement}, t, ctx) => createSignerSuggestions(deps, 'agreement-reported')(agreement, t, ctx),
     values: ({report}) => report,
     version: ({report}) => report.version,

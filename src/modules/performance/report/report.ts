@@ -2,10 +2,10 @@
 // plans.
 
 import type {Translate} from '#core'
-import {type AcceptedBy, frozenJsonReader} from '#lib'
+import {type AssertSchemaAccepts, createImmutableJsonReader} from '#lib'
 import type {Day} from '#thai'
 import {agreementPath} from '../agreement/agreement.ts'
-import {formatScore, formatWeight, fullWeight, multiplyDivideRounded} from '../decimal.ts'
+import {formatScore, formatWeight, hundredPercentWeight, multiplyDivideRounded} from '../decimal.ts'
 import {withAssessedFigures} from '../indicator/assessment.ts'
 import {isIndicatorDropped, sumIndicatorWeights} from '../indicator/indicator.ts'
 import {withMeasurementDefaults} from '../indicator/measurement.ts'
@@ -27,8 +27,8 @@ type Sources = {of: number; values: Values; unaccounted?: Values}
 
 export type IndicatorProgress = {indicator: IndicatorTable; result: IndicatorResultTable | null; sources?: Sources}
 
-type ReadSentProgress = (json: string) => AcceptedBy<typeof submittedReportResultsSchema, IndicatorProgress[]>
-export const parseSubmittedReportResults = frozenJsonReader(
+type ReadSentProgress = (json: string) => AssertSchemaAccepts<typeof submittedReportResultsSchema, IndicatorProgress[]>
+export const parseSubmittedReportResults = createImmutableJsonReader(
   'sent progress',
   submittedReportResultsSchema,
 ) as ReadSentProgress
@@ -85,10 +85,10 @@ export function formatRevisedScore(
   return score === null || score === report.score ? null : formatScore(score)
 }
 
-export const sumWeightNotDue = (rows: readonly IndicatorProgress[]): number =>
+export const sumNotDueIndicatorWeights = (rows: readonly IndicatorProgress[]): number =>
   sumIndicatorWeights(rows.flatMap(({indicator, result}) => (result?.score === null ? indicator : [])))
 
-export const formatWeightNotDue = (weight: number, t: Translate): string | null =>
+export const formatIndicatorWeightNotDue = (weight: number, t: Translate): string | null =>
   weight > 0 ? t('agreement.report.notDueShort', {weight: formatWeight(weight)}) : null
 
 /**
@@ -101,7 +101,9 @@ export const formatWeightedScore = (
 ): string | null =>
   result?.score == null
     ? null
-    : formatScore(multiplyDivideRounded(indicator.weight, result.score, fullWeight - sumWeightNotDue(rows)))
+    : formatScore(
+        multiplyDivideRounded(indicator.weight, result.score, hundredPercentWeight - sumNotDueIndicatorWeights(rows)),
+      )
 
 /** Keeps only the results of submitted reports, which are all that a read-only user may see. */
 export const filterSubmittedResults = (

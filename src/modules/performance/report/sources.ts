@@ -7,7 +7,7 @@ import type {IndicatorProgress} from './report.ts'
 
 const mapValuesById = (rows: readonly CascadedResult[]) => Object.fromEntries(rows.map(({id, value}) => [id, value]))
 
-export function withCascadedSources(
+export function withRollUpSourceValues(
   {indicator, result}: IndicatorProgress,
   carriers: readonly CascadedResult[] = [],
 ): IndicatorProgress {

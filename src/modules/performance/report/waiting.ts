@@ -1,6 +1,6 @@
 // Lists individually, across all years, the pending reports that the Today page and the Monday briefing count.
 import {canSome, type Reader} from '#core'
-import {buildOpenWorkCard, type PageReader} from '#web'
+import {buildOpenWorkCard, type PageViewerContext} from '#web'
 import {agreements} from '../agreement/agreement.store.ts'
 import {agreementPath} from '../agreement/agreement.ts'
 import {listOverdueAgreementReports, listRecentOutdatedReports, listReportsToVerify} from './report.store.ts'
@@ -12,7 +12,7 @@ import {agreementReportPath} from './report.ts'
  */
 export async function buildPendingReportsList(
   db: Reader,
-  {ability, today, lang, t}: PageReader,
+  {ability, today, lang, t}: PageViewerContext,
   may: 'report' | 'read',
 ) {
   const [outdated, unverified, unsent] = await Promise.all([

@@ -1,7 +1,7 @@
 // The warnings shown to the signer of an appraisal round's announcement.
 import {type Module, type Reader, translator} from '#core'
 import type {Message} from '#lib'
-import {isSourceConfirmed} from '#services/settings'
+import {isBuiltInTextVerified} from '#services/settings'
 import {type Day, daysBetween} from '#thai'
 import type {AppraisalRoundTable} from '../appraisal/tables.ts'
 import {roundById} from './round.store.ts'
@@ -13,7 +13,7 @@ import {getRoundScheme, roundSubject} from './round.ts'
  */
 export async function findAppraisalSourceWarning(db: Reader, round: AppraisalRoundTable): Promise<Message | undefined> {
   const {instrument, certainty} = getRoundScheme(round).citation
-  if (!instrument || certainty === 'confirmed' || (await isSourceConfirmed(db, 'appraisal.sourceChecked')))
+  if (!instrument || certainty === 'confirmed' || (await isBuiltInTextVerified(db, 'appraisal.sourceChecked')))
     return undefined
   return {key: 'appraisalRound.sourceDoubt', values: {instrument}}
 }
@@ -28,7 +28,12 @@ export function getLateAnnouncementWarning(
 }
 
 /** Adds a warning to the approval request and approval slip of an announcement that is late. */
-export const recordWarnings: NonNullable<Module['recordWarnings']> = async ({db, clock}, _, {subject, id}, {lang}) => {
+export const loadLateAnnouncementWarnings: NonNullable<Module['recordWarnings']> = async (
+  {db, clock},
+  _,
+  {subject, id},
+  {lang},
+) => {
   const round = subject === roundSubject ? await roundById(db, id) : undefined
   const warning = round && getLateAnnouncementWarning(round, clock.today())
   return warning ? [{text: translator(lang)(warning.key, warning.values), isSecret: false}] : []

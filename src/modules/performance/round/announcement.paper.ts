@@ -13,15 +13,15 @@ import {
   toDocumentView,
 } from '#services/approvals'
 import {
+  type DocumentAuthorGuard,
   type DocumentTemplate,
-  type RequireAuthor,
   readSignatureLines,
   unarchivedDocumentsQuery,
 } from '#services/documents'
 import {appraisalRounds, roundById} from './round.store.ts'
 import {appraisalRoundApprovalKindName, roundPath, roundSubject, toAppraisalRoundRecordRef} from './round.ts'
 
-export const requireRoundAnnouncementAuthor: RequireAuthor = async (_, db, {ability}, id) => {
+export const requireRoundAnnouncementAuthor: DocumentAuthorGuard = async (_, db, {ability}, id) => {
   const round = await appraisalRounds.require(db, ability, id, 'edit')
   if (round.destroyedOn) throw notFound()
   return {

@@ -4,7 +4,7 @@
 import {inBatches, lockRow, type Reader, type Tx, visible} from '#core'
 import {pluckIds} from '#lib'
 import {deleteResultsOfRecords} from '#modules/compliance'
-import {type DisposableRecordType, wipeServiceData} from '#services/disposal'
+import {type DisposableRecordType, wipeDataAttachedToRecords} from '#services/disposal'
 import {type Day, fullName} from '#thai'
 import {appraisalResultSubject, appraisalSubject, grievanceSubject} from '../appraisal/appraisal.ts'
 import type {AppraisalRoundTable} from '../appraisal/tables.ts'
@@ -95,7 +95,7 @@ async function destroy(tx: Tx, id: string): Promise<void> {
     ...(await findWithdrawnRecords(db, id, 'performance.appraisal.withdrawn')),
   ])
   const shares = pluckIds(await selectShares(db, id).select('appraisalShare.id').execute())
-  await wipeServiceData(tx, {
+  await wipeDataAttachedToRecords(tx, {
     [roundSubject]: [id],
     [appraisalSubject]: forms,
     [appraisalResultSubject]: forms,

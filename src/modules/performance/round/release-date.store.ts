@@ -5,7 +5,7 @@ import type {Day} from '#thai'
  * Returns the earliest date of anything that must follow a round's first release: a later release, an acknowledgement,
  * a grievance or the publication of top ratings.
  */
-export async function findFirstDateAfterRelease(
+export async function findEarliestPostReleaseDate(
   db: Reader,
   roundId: string,
   releasedOn: Day,

@@ -8,19 +8,19 @@ import {
   submitForApproval,
   withdrawPriorPaperApproval,
 } from '#services/approvals'
-import {archiveIssuedDocument, attachSignedOriginal, type OriginalInput} from '#services/documents'
+import {archiveIssuedDocument, attachSignedOriginal, type SignedOriginalScanInput} from '#services/documents'
 import {
   markFromPaper,
   type OnPaperHandler,
   type PaperEntryTarget,
-  type RecordingContext,
   type ScannedPaper,
+  type SignerCheckContext,
 } from '#services/from-paper'
 import {announcementRegisterCode, validateTypedNumber} from '#services/registers'
 import {readSetting} from '#services/settings'
 import {addDays, addMonths, type Day, fiscalYearStart} from '#thai'
 import type {AppraisalRoundState, AppraisalRoundTable} from '../appraisal/tables.ts'
-import {fullWeight} from '../decimal.ts'
+import {hundredPercentWeight} from '../decimal.ts'
 import {roundAnnouncementTemplate} from './announcement.paper.ts'
 import {listAnnouncementNumberConfirmations} from './announcement-number.ts'
 import {type Competencies, competencyPositionTypes, getDefaultCompetencies} from './competencies.ts'
@@ -105,9 +105,9 @@ function buildDefaultRules(staffKind: string, fiscalYear: number) {
   return {
     method,
     resultsWeight,
-    behaviourWeight: fullWeight - resultsWeight,
+    behaviourWeight: hundredPercentWeight - resultsWeight,
     probationResultsWeight,
-    probationBehaviourWeight: fullWeight - probationResultsWeight,
+    probationBehaviourWeight: hundredPercentWeight - probationResultsWeight,
     bands: JSON.stringify(bands),
     competencies: JSON.stringify(getDefaultCompetencies()),
     lateLimit: null,
@@ -197,7 +197,7 @@ export async function announceRound(
   tx: Tx,
   deps: Deps,
   id: string,
-  input: RoundPublicationInput & OriginalInput,
+  input: RoundPublicationInput & SignedOriginalScanInput,
 ): Promise<void> {
   const round = await lockEditableAppraisalRound(tx, id, 'approved')
   const {version, scan, signerChanges, ...published} = input
@@ -286,7 +286,7 @@ export const canManageRoundPaperRecord: NonNullable<OnPaperHandler['mayKeep']> =
  * round, its head.
  */
 export async function loadRoundSigningPolicy(
-  typing: RecordingContext,
+  typing: SignerCheckContext,
   {subjectId, unitId}: PaperEntryTarget,
   others: Office[] = [],
 ) {

@@ -3,14 +3,14 @@ import type {Problem} from '#lib'
 import {field, type VersionedInput} from '#web'
 import {buildFieldError, requiredLineList} from '#web/fields'
 import type {AppraisalRoundTable} from '../appraisal/tables.ts'
-import {formatWeight, fullWeight, weightDecimalPlaces} from '../decimal.ts'
+import {formatWeight, hundredPercentWeight, weightDecimalPlaces} from '../decimal.ts'
 import {requiredDecimal} from '../decimal-field.ts'
 import {buildNumberedRowKeys} from '../forms.ts'
 import {competencyPositionTypes} from './competencies.ts'
 import {getRoundScheme, parseRatingBands, parseRoundCompetencies} from './round.ts'
 import type {AppraisalScheme, RatingBand} from './scheme.ts'
 
-const percent = requiredDecimal({places: weightDecimalPlaces, min: 0, max: fullWeight})
+const percent = requiredDecimal({places: weightDecimalPlaces, min: 0, max: hundredPercentWeight})
 
 /** The lower limit of each band, the highest first. The lowest band begins at 0 and has none. */
 export const buildRatingBandRows = (bands: readonly RatingBand[]) =>
@@ -82,7 +82,11 @@ function validateWeights(
     problems.push(
       buildFieldError('resultsWeight', 'appraisalRound.problem.results', {least: formatWeight(resultsAtLeast)}),
     )
-  if (resultsWeight !== undefined && behaviourWeight !== undefined && resultsWeight + behaviourWeight !== fullWeight)
+  if (
+    resultsWeight !== undefined &&
+    behaviourWeight !== undefined &&
+    resultsWeight + behaviourWeight !== hundredPercentWeight
+  )
     problems.push(
       buildFieldError('behaviourWeight', 'appraisal.problem.weights', {
         sum: formatWeight(resultsWeight + behaviourWeight),

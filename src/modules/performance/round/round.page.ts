@@ -2,7 +2,7 @@ import {can, canSome} from '#core'
 import {sumCounts} from '#lib'
 import type {RecordTimeline} from '#services/history'
 import {bangkokDay, daysBetween, formatDay} from '#thai'
-import {callout, confirmButton, fact, type PageReader, type Panel, pageHead} from '#web'
+import {callout, confirmButton, fact, type PageViewerContext, type Panel, pageHead} from '#web'
 import {appraisalStatusBadge} from '../appraisal/appraisal.page.ts'
 import type {AppraisalRow} from '../appraisal/appraisal.store.ts'
 import {appraisalFormPath, appraisalsToAssessPath, appraisalsToReviewPath} from '../appraisal/appraisal.ts'
@@ -15,6 +15,7 @@ import {paperScoresPath} from '../paper-scores/paper-scores.ts'
 import type {AppraisalRoundRow} from './round.store.ts'
 import {
   appraisalsPath,
+  badgeToneByRoundState,
   formatAppraisalRoundCode,
   formatAppraisalRoundName,
   getRoundScheme,
@@ -24,7 +25,6 @@ import {
   roundPath,
   roundSubject,
   roundsPath,
-  roundTones,
 } from './round.ts'
 
 /** The URL path of salary rounds, duplicated here because importing it from the salary module would create a cycle. */
@@ -34,13 +34,17 @@ type RoundStatus = Pick<AppraisalRoundTable, 'state' | 'toldOn'>
 
 const isPartlyReleased = ({state, toldOn}: RoundStatus): boolean => state === 'open' && toldOn !== null
 
-export const roundBadge = (round: RoundStatus, {t}: Pick<PageReader, 't'>) => ({
-  tone: roundTones[round.state],
+export const roundBadge = (round: RoundStatus, {t}: Pick<PageViewerContext, 't'>) => ({
+  tone: badgeToneByRoundState[round.state],
   label: t(isPartlyReleased(round) ? 'appraisalRound.partlyTold' : `appraisalRound.state.${round.state}`),
 })
 
 /** Builds a round's status badge. While only some results are released, it shows HR how many. */
-function countedBadge(round: AppraisalRoundRow, counts: ReadonlyMap<string, number> | undefined, reader: PageReader) {
+function countedBadge(
+  round: AppraisalRoundRow,
+  counts: ReadonlyMap<string, number> | undefined,
+  reader: PageViewerContext,
+) {
   const badge = roundBadge(round, reader)
   if (!counts || !isPartlyReleased(round)) return badge
   const released = (counts.get('told') ?? 0) + (counts.get('acknowledged') ?? 0)
@@ -66,7 +70,7 @@ type RoundPageData = {
 }
 
 /** Builds the model of a round's page, `/appraisal/rounds/:id`. */
-export function roundPage(read: RoundPageData, reader: PageReader) {
+export function roundPage(read: RoundPageData, reader: PageViewerContext) {
   const {round, forms, papers, panels, history} = read
   const {ability, lang, t} = reader
   const path = roundPath(round.id)
@@ -148,7 +152,10 @@ export function roundPage(read: RoundPageData, reader: PageReader) {
  * Builds a warning if the announcement is late, because officials must know the rules before the round begins. A draft
  * entered after the start gets only a hint, as it may have been announced on paper.
  */
-function buildLatenessCallout({announcedOn, startsOn, state, recordedAt}: AppraisalRoundRow, {today, t}: PageReader) {
+function buildLatenessCallout(
+  {announcedOn, startsOn, state, recordedAt}: AppraisalRoundRow,
+  {today, t}: PageViewerContext,
+) {
   const days = daysBetween(startsOn, announcedOn ?? today)
   if (days <= 0) return null
   if (state === 'draft' && bangkokDay(recordedAt) > startsOn)
@@ -156,7 +163,7 @@ function buildLatenessCallout({announcedOn, startsOn, state, recordedAt}: Apprai
   return callout('attention', t(announcedOn ? 'appraisalRound.announcedLate' : 'appraisalRound.notAnnounced', {days}))
 }
 
-function buildCreateAppraisalsButton({state, version}: AppraisalRoundRow, path: string, {t}: PageReader) {
+function buildCreateAppraisalsButton({state, version}: AppraisalRoundRow, path: string, {t}: PageViewerContext) {
   if (state !== 'announced' && state !== 'open') return null
   const keyPrefix = `appraisalRound.forms.${state}`
   return confirmButton(
@@ -171,7 +178,7 @@ function buildCreateAppraisalsButton({state, version}: AppraisalRoundRow, path: 
   )
 }
 
-const removeButton = ({version}: AppraisalRoundRow, path: string, {t}: PageReader) =>
+const removeButton = ({version}: AppraisalRoundRow, path: string, {t}: PageViewerContext) =>
   confirmButton(
     {
       action: `${path}/removal`,
@@ -193,7 +200,7 @@ function buildReleaseButton(
   {state, version}: AppraisalRoundRow,
   {counts, screened}: NonNullable<RoundPageData['forms']>,
   path: string,
-  {t}: PageReader,
+  {t}: PageViewerContext,
 ) {
   const reviewed = counts.get('reviewed') ?? 0
   if ((state !== 'open' && state !== 'told') || reviewed === 0) return null
@@ -214,13 +221,13 @@ function buildReleaseButton(
   )
 }
 
-function buildCitation({round, isSourceChecked}: RoundPageData, {t}: PageReader) {
+function buildCitation({round, isSourceChecked}: RoundPageData, {t}: PageViewerContext) {
   const {instrument, certainty} = getRoundScheme(round).citation
   if (instrument === null) return {text: t('appraisalRound.office'), certainty: null}
   return {text: instrument, certainty: t(`rules.certainty.${isSourceChecked ? 'confirmed-office' : certainty}`)}
 }
 
-function buildRoundFacts(round: AppraisalRoundRow, {t}: PageReader, long: (day: string) => string) {
+function buildRoundFacts(round: AppraisalRoundRow, {t}: PageViewerContext, long: (day: string) => string) {
   return [
     fact(t('appraisalRound.field.resultsWeight'), formatWeight(round.resultsWeight)),
     fact(t('appraisalRound.field.behaviourWeight'), formatWeight(round.behaviourWeight)),
@@ -255,7 +262,7 @@ type RoundsPageData = {
 }
 
 /** Builds the page `/appraisal`, with the user's own appraisals and the rounds of a fiscal year. */
-export function roundsPage({year, years, rounds, own}: RoundsPageData, reader: PageReader) {
+export function roundsPage({year, years, rounds, own}: RoundsPageData, reader: PageViewerContext) {
   const {ability, t} = reader
   const canEdit = canSome(ability, 'edit', roundSubject)
   const menu = [

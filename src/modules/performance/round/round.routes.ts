@@ -6,7 +6,7 @@ import {buildDraftLinksNotice, originalFields, showIssuedDocument, signerNote} f
 import {createSignerSuggestions} from '#services/from-paper'
 import {loadTimeline} from '#services/history'
 import {listRoutes} from '#services/lists'
-import {isSourceConfirmed} from '#services/settings'
+import {isBuiltInTextVerified} from '#services/settings'
 import {fiscalYearOf, fullName} from '#thai'
 import {
   type Ctx,
@@ -15,7 +15,7 @@ import {
   formGroup,
   getPageReader,
   idParam,
-  loadEarlierWorkCard,
+  loadPriorYearBacklogCard,
   loadRecordPanels,
   parseQueryParams,
   type Routes,
@@ -229,7 +229,7 @@ async function loadRounds(ctx: Ctx, deps: Deps) {
   )
   const own = actor.officialId === null ? null : await listOfficialAppraisals(deps.db, actor.officialId)
   const rounds = await listAppraisalRoundsOfYear(deps.db, reader.ability, year)
-  const earlier = await loadEarlierWorkCard(year, reader, async () =>
+  const earlier = await loadPriorYearBacklogCard(year, reader, async () =>
     (await listEarlierUnfinishedRounds(deps.db, reader.ability, year)).map((round) => ({
       label: formatAppraisalRoundName(round, reader),
       note: `${round.unitName} · ${roundBadge(round, reader).label}`,
@@ -260,7 +260,7 @@ async function showRound(ctx: Ctx, deps: Deps): Promise<void> {
     : []
   const data = {
     round,
-    isSourceChecked: await isSourceConfirmed(deps.db, 'appraisal.sourceChecked'),
+    isSourceChecked: await isBuiltInTextVerified(deps.db, 'appraisal.sourceChecked'),
     forms: canEdit
       ? {
           counts: await countAppraisalsByStatus(deps.db, reader.ability, round.id),

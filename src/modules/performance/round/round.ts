@@ -26,7 +26,7 @@ export const toAppraisalRoundRecordRef = ({id, unitId}: Pick<AppraisalRoundTable
   unitId,
 })
 
-export const roundTones = {
+export const badgeToneByRoundState = {
   draft: 'neutral',
   proposed: 'attention',
   approved: 'info',

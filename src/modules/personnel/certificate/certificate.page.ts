@@ -1,7 +1,7 @@
 import {type Ability, type Caller, can, type Reader, type Translate, translator} from '#core'
 import {fullName, type Lang} from '#thai'
 import {type Panel, pageHead, withQuery} from '#web'
-import type {RegisterMoment} from '../entry/entry.ts'
+import type {AsOfAndKnownDates} from '../entry/entry.ts'
 import {officialPath} from '../official/official.ts'
 import type {OfficialRow} from '../official/official-row.ts'
 import {canRequestCertificate} from './certificate.actions.ts'
@@ -80,7 +80,7 @@ export function certificatesPanel(
 /** Builds the entries for an official's timeline: each issued certificate with its purpose. */
 export const buildCertificateTimelineItems = (
   rows: readonly CertificateRow[],
-  moment: RegisterMoment | null,
+  moment: AsOfAndKnownDates | null,
   t: Translate,
 ) =>
   rows.flatMap(({number, numberYear, issuedOn, purpose}) =>

@@ -13,19 +13,19 @@ import {fullName} from '#thai'
 import {
   type Ctx,
   correctionReason,
-  followsChange,
   formGroup,
   idParam,
   parseQueryParams,
   type Routes,
   translatorFor,
+  wasRedirectedAfterChange,
   withQuery,
 } from '#web'
 import {officialListPageSize} from '../official/list/list.ts'
 import {officialPath} from '../official/official.ts'
 import {findVisibleOfficial} from '../official/official-file.store.ts'
 import type {OfficialRow} from '../official/official-row.ts'
-import {leftService} from '../official/official-status.ts'
+import {leftServiceStatus} from '../official/official-status.ts'
 import {provinceOfUnit} from '../unit/unit.store.ts'
 import {
   answerCertificateRequest,
@@ -139,7 +139,7 @@ export function certificateRoutes(router: Routes, deps: Deps): void {
     if (row.issuedOn === null) return printDraft(ctx, deps, row)
     const mine = row.officialId === ctx.state.caller.actor.officialId
     // A user who has just issued the certificate returns to their remaining tasks on the home page.
-    const forIssuer = followsChange(ctx) ? '/' : `${certificatesPath}?state=issued`
+    const forIssuer = wasRedirectedAfterChange(ctx) ? '/' : `${certificatesPath}?state=issued`
     const back = mine ? `${officialPath(row.officialId)}/owner` : forIssuer
     if (row.state === 'issued' && (await findLastEditionNumber(deps.db, 'certificate', row.id)))
       return showIssuedDocument(ctx, deps, certificateTemplate(), row.id, {back})
@@ -148,7 +148,7 @@ export function certificateRoutes(router: Routes, deps: Deps): void {
 }
 
 const retirementWarnings = ({clock}: Deps, {retiresOn: day, status}: OfficialRow): Message[] =>
-  day !== null && day <= clock.today() && status !== leftService
+  day !== null && day <= clock.today() && status !== leftServiceStatus
     ? [{key: 'certificate.pastRetirement', values: {day}}]
     : []
 

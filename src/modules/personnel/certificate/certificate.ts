@@ -2,12 +2,12 @@
 // rules for official papers (งานสารบรรณ) give.
 
 import {z} from 'zod'
-import {frozenJsonReader} from '#lib'
+import {createImmutableJsonReader} from '#lib'
 import {buildBodyFromStandardWording} from '#services/documents'
 import {addDays, bahtText, type Day, formatBaht, formatDay, fullName} from '#thai'
 import {formatPositionName, type PersonnelType} from '../official/official.ts'
 import type {OfficialRow} from '../official/official-row.ts'
-import {leftService} from '../official/official-status.ts'
+import {leftServiceStatus} from '../official/official-status.ts'
 import type {ServiceBreak} from '../official/tenure/index.ts'
 
 export const certificatesPath = '/personnel/certificates'
@@ -21,7 +21,7 @@ const certificatePayloadSchema = z.object({
   signature: z.array(z.string()),
 })
 export type CertificatePayload = z.infer<typeof certificatePayloadSchema>
-export const readCertificatePayload = frozenJsonReader('certificate', certificatePayloadSchema)
+export const readCertificatePayload = createImmutableJsonReader('certificate', certificatePayloadSchema)
 
 /** The Thai terms for each staff category's name, service and pay. */
 const labels: Record<PersonnelType, {is: string; serves: string; pay: string}> = {
@@ -51,7 +51,7 @@ export function buildCertificateBody(
 ) {
   const {is, serves, pay} = labels[row.personnelType as PersonnelType]
   const leftOn = breaks.find(({backOn}) => backOn === null)?.from ?? null
-  const gone = row.status === leftService
+  const gone = row.status === leftServiceStatus
   const post = formatPositionName(row)
   const left = leftOn === null ? 'ปัจจุบันพ้นจากราชการแล้ว' : `และพ้นจากราชการตั้งแต่วันที่ ${formatLongDate(leftOn)}`
   const moved = `และได้ไป${serves}ที่อื่น${movedOn ? `ตั้งแต่วันที่ ${formatLongDate(movedOn)}` : 'แล้ว'}`

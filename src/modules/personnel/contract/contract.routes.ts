@@ -5,7 +5,7 @@ import {
   applyListSortAndGrouping,
   buildSortedOrGroupedExport,
   listRoutes,
-  type Sheet,
+  type SpreadsheetExport,
   splitRowsIntoBatches,
 } from '#services/lists'
 import {type Day, daysBetween, fullName} from '#thai'
@@ -19,7 +19,7 @@ import {findPendingOrdersByOfficial} from '../order/list/list.store.ts'
 import {newOrderForOfficialPath, orderPath, ordersPath} from '../order/order.ts'
 import {unitDirectory, unitFilter} from '../unit/unit-directory.ts'
 import {contractsSource} from './contract.source.ts'
-import {type ContractRow, countContracts, listContractRows, missingContractEndDate} from './contract.store.ts'
+import {type ContractRow, countContracts, listContractRows, placeholderContractEndDate} from './contract.store.ts'
 import {
   contractFilterToParams,
   contractsPath,
@@ -87,7 +87,7 @@ function contractItem(row: ContractRow, {contracts, renewals, directory, today, 
     unit: directory.get(row.unitId)?.label ?? '',
     number: String(contract?.details.contractNumber ?? ''),
     from: contract?.validFrom ?? null,
-    to: row.endsOn === missingContractEndDate ? null : row.endsOn,
+    to: row.endsOn === placeholderContractEndDate ? null : row.endsOn,
     left: formatDaysRemaining(today, row.endsOn, t),
     renew: !renewal && drafts ? newOrderForOfficialPath('renew', row.id) : null,
     renewal: renewal ? {label: t(`order.state.${renewal.state}`), href: orderPath(renewal.orderId)} : null,
@@ -95,7 +95,7 @@ function contractItem(row: ContractRow, {contracts, renewals, directory, today, 
 }
 
 function formatDaysRemaining(today: Day, endsOn: Day, t: Translate): string {
-  if (endsOn === missingContractEndDate) return t('personnel.contract.notRecorded')
+  if (endsOn === placeholderContractEndDate) return t('personnel.contract.notRecorded')
   const days = daysBetween(today, endsOn)
   return days < 0 ? t('personnel.contract.over', {count: -days}) : t('personnel.retirement.left', {count: days})
 }
@@ -103,7 +103,7 @@ function formatDaysRemaining(today: Day, endsOn: Day, t: Translate): string {
 const batchSize = 500
 
 /** The list of contracts as a workbook, limited to what the reader may export. */
-async function buildContractsSheet(ctx: Ctx, deps: Deps): Promise<Sheet> {
+async function buildContractsSheet(ctx: Ctx, deps: Deps): Promise<SpreadsheetExport> {
   const {ability, filter, directory, today, asked: params} = await readRequest(ctx, deps)
   if (!canSome(ability, 'export', 'Official')) throw notFound()
   const {db} = deps

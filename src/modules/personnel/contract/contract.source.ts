@@ -3,7 +3,7 @@ import type {Ability, Reader, Translate} from '#core'
 import type {ListSource} from '#services/lists'
 import {agencyColumn, nameColumn} from '../list-columns.ts'
 import type {UnitDirectory} from '../unit/unit-directory.ts'
-import {type ContractQuery, type ContractRow, listContractRows, missingContractEndDate} from './contract.store.ts'
+import {type ContractQuery, type ContractRow, listContractRows, placeholderContractEndDate} from './contract.store.ts'
 import type {ContractTab} from './contract.ts'
 
 export const contractsSource = (
@@ -20,7 +20,7 @@ export const contractsSource = (
       name: 'endsOn',
       label: t('personnel.contract.head.to'),
       kind: 'day',
-      value: ({endsOn}) => (endsOn === missingContractEndDate ? null : endsOn),
+      value: ({endsOn}) => (endsOn === placeholderContractEndDate ? null : endsOn),
     },
   ],
   readAll: () => listContractRows(db, ability, question, {tab, after: null, limit: Number.MAX_SAFE_INTEGER}),

@@ -1,10 +1,10 @@
 import {type RawBuilder, type SqlBool, sql} from 'kysely'
-import {type Ability, cached, cachedRows, canOnMatchingRows, type Reader, visible} from '#core'
+import {type Ability, cached, cachedRows, canAccessAllMatchingRows, type Reader, visible} from '#core'
 import {pluckIds, sumCounts} from '#lib'
 import type {Day} from '#thai'
 import type {DateCursor} from '../date-cursor.ts'
 import {resolveOfficialScope} from '../official/list/list.ts'
-import {leftService} from '../official/official-status.ts'
+import {leftServiceStatus} from '../official/official-status.ts'
 import {contractStaffCategory} from '../order/renewal/renewal.ts'
 import type {ContractTab} from './contract.ts'
 
@@ -15,9 +15,9 @@ import type {ContractTab} from './contract.ts'
 export type ContractQuery = {units: readonly string[] | null; until: Day; may: 'read' | 'export'}
 
 /** The placeholder end date for employees without a contract, which sorts them last. */
-export const missingContractEndDate = '9999-12-31'
+export const placeholderContractEndDate = '9999-12-31'
 
-const endsOn = sql<string>`coalesce(contract.ends_on, ${missingContractEndDate})`
+const endsOn = sql<string>`coalesce(contract.ends_on, ${placeholderContractEndDate})`
 
 /** Government employees in service with the last day of their latest contract. */
 function selectEmployees(db: Reader) {
@@ -31,7 +31,7 @@ function selectEmployees(db: Reader) {
     .selectFrom('official')
     .leftJoin(contracts.as('contract'), 'contract.officialId', 'official.id')
     .where('official.personnelType', '=', contractStaffCategory)
-    .where('official.status', '<>', leftService)
+    .where('official.status', '<>', leftServiceStatus)
 }
 
 /** Builds the query for the government employees in service whose contracts the user may see. */
@@ -63,7 +63,8 @@ const loadDueContractsByUnit = cached(async (db: Reader, until: Day) => {
 /** The number of contracts that end by a day. */
 export async function countDueContracts(db: Reader, ability: Ability, until: Day): Promise<number> {
   const {own} = resolveOfficialScope(ability, 'read')
-  const reads = (unitId: string, id = '') => canOnMatchingRows(ability, 'read', 'Official', {id, unitId}, 'contract')
+  const reads = (unitId: string, id = '') =>
+    canAccessAllMatchingRows(ability, 'read', 'Official', {id, unitId}, 'contract')
   return sumCounts(
     (await loadDueContractsByUnit(db, until)).map(({unitId, ids}) =>
       reads(unitId) ? ids.size : Number(own !== null && ids.has(own) && reads(unitId, own)),

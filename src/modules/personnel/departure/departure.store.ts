@@ -2,7 +2,7 @@ import {sql} from 'kysely'
 import {cachedQuery, inBatches, type Reader} from '#core'
 import {invalidField} from '#lib'
 import {addDays, bangkokDay, type Day} from '#thai'
-import {leftService} from '../official/official-status.ts'
+import {leftServiceStatus} from '../official/official-status.ts'
 import {
   historiesChangedByOrderAction,
   type OrderAction,
@@ -14,7 +14,7 @@ import {
   hasLeftPermanently,
   isOutOfServiceOn,
   listMoveDates,
-  type MoveFilter,
+  type OfficialTransferFilter,
   type ServiceTimeline,
   type TimelinePosting,
 } from './departure.ts'
@@ -53,7 +53,7 @@ export async function listDepartureCandidateIds(db: Reader, today: Day, noticeDa
       .selectFrom('official')
       .select('id as officialId')
       .where((where) =>
-        where.or([where('status', '=', leftService), where('retiresOn', '<=', addDays(today, noticeDays))]),
+        where.or([where('status', '=', leftServiceStatus), where('retiresOn', '<=', addDays(today, noticeDays))]),
       )
       .execute(),
     db
@@ -159,7 +159,12 @@ export const loadServiceTimeline = async (db: Reader, id: string | null, certain
  * Returns the IDs of those officials who are recorded as out of service on `day`. With `moved`, it also includes those
  * who have moved by then.
  */
-export async function findDepartedOfficialIds(db: Reader, ids: readonly string[], day: Day, moved?: MoveFilter) {
+export async function findDepartedOfficialIds(
+  db: Reader,
+  ids: readonly string[],
+  day: Day,
+  moved?: OfficialTransferFilter,
+) {
   const of = await loadServiceTimelines(db, ids, 'recorded')
   return new Set(
     ids.filter(
@@ -185,7 +190,7 @@ export async function loadLastServiceDayLookup(db: Reader, ids: Ids): Promise<La
  * Checks that an official is expected still to be in the unit on all the given dates.
  * @throws Refusal invalid on `field` otherwise.
  */
-export async function assertOfficialStays(
+export async function assertOfficialRemainsInUnit(
   db: Reader,
   field: string,
   {officialId, unitId, name}: {officialId: string | null; unitId: string | null; name: string},

@@ -31,7 +31,10 @@ export type Departure = {day: Day; isFinal: boolean; until?: Day; isUndated?: bo
  * Selects an official's moves. Only moves after the date of `since`, which may be a timestamp, count. With `awayFrom`,
  * only moves away from that unit count.
  */
-export type MoveFilter = {since: string; awayFrom?: Pick<Unit, 'id' | 'parentId' | 'reportsToId'> | undefined}
+export type OfficialTransferFilter = {
+  since: string
+  awayFrom?: Pick<Unit, 'id' | 'parentId' | 'reportsToId'> | undefined
+}
 
 function findAbsences<Row extends Change>(rows: readonly Row[], isAway: (row: Row) => boolean): Departure[] {
   return rows.flatMap((row, at) => {
@@ -58,14 +61,19 @@ function listServiceExits({statuses, retiresOn}: ServiceTimeline): Departure[] {
 const isWithin = ({unitId, parentId, grandparentId}: TimelinePosting, above: TimelinePosting) =>
   [unitId, parentId, grandparentId].includes(above.unitId)
 
-const isInOrAdjacentToUnit = ({unitId, parentId}: TimelinePosting, unit: NonNullable<MoveFilter['awayFrom']>) =>
-  parentId === unit.id || [unit.id, unit.parentId, unit.reportsToId].includes(unitId)
+const isInOrAdjacentToUnit = (
+  {unitId, parentId}: TimelinePosting,
+  unit: NonNullable<OfficialTransferFilter['awayFrom']>,
+) => parentId === unit.id || [unit.id, unit.parentId, unit.reportsToId].includes(unitId)
 
 /**
  * Lists the dates on which an official started in another office. A merger of units is not a move, because staff go
  * with their work.
  */
-export const listMoveDates = ({postings}: ServiceTimeline, {since, awayFrom}: MoveFilter = {since: ''}): Day[] =>
+export const listMoveDates = (
+  {postings}: ServiceTimeline,
+  {since, awayFrom}: OfficialTransferFilter = {since: ''},
+): Day[] =>
   postings.flatMap((to, at) => {
     const from = postings[at - 1]
     if (!from || !to.day || to.day <= since) return []
@@ -96,7 +104,7 @@ export const hasLeftPermanently = (timeline: ServiceTimeline, on: Day): boolean 
  * Returns the date on which an official who is assigned to a record leaves the service or moves away, or null. An
  * official may be assigned before joining the office; that arrival is not treated as a departure.
  */
-export function findDepartureDate(timeline: ServiceTimeline, moveFilter: MoveFilter): Day | null {
+export function findDepartureDate(timeline: ServiceTimeline, moveFilter: OfficialTransferFilter): Day | null {
   const exit = listServiceExits(timeline).find(
     ({day, until, isUndated}) => !until || (!isUndated && day >= moveFilter.since),
   )

@@ -2,7 +2,7 @@
 // a test checks that both implementations agree.
 import {type Expression, type SqlBool, sql} from 'kysely'
 import type {Day} from '#thai'
-import {leftService} from '../official/official-status.ts'
+import {leftServiceStatus} from '../official/official-status.ts'
 
 /** A value, or a column of the outer query. */
 type Operand = string | Expression<string | null>
@@ -10,7 +10,7 @@ type Operand = string | Expression<string | null>
 export const outOfServiceCondition = (officialId: Operand, day: Day) =>
   sql<SqlBool>`(coalesce((select latest.status from official_status as latest
     where latest.official_id = ${officialId} and latest.superseded_at is null and coalesce(latest.valid_from, '') <= ${day}
-    order by latest.valid_from desc, latest.id desc limit 1), '') = ${leftService})`
+    order by latest.valid_from desc, latest.id desc limit 1), '') = ${leftServiceStatus})`
 
 const isWithin = (alias: string, above: string) =>
   sql`${sql.ref(`${above}.id`)} in (${sql.ref(`${alias}.id`)}, coalesce(${sql.ref(`${alias}.parentId`)}, ''),

@@ -10,27 +10,27 @@ import {buildFormerNamesSearchText} from '../entry/name-history.ts'
 import {firstHalfDayIndex, isConflictingLeave, lastHalfDayIndex} from '../leave/days.ts'
 import {leaves, leaveTotals} from '../leave/leave.store.ts'
 import {findFiscalHalfYear} from '../leave/leave.ts'
-import {loadLeavePeople} from '../leave/person.store.ts'
+import {loadOfficialLeaveProfiles} from '../leave/person.store.ts'
 import type {LeaveTable} from '../leave/tables.ts'
 import {buildCurrentOfficialRow} from '../official/forthcoming/index.ts'
 import {assertCanCorrectOfficial, buildOfficialEvent} from '../official/official.actions.ts'
 import {
-  datedKinds,
   diffOfficialFields,
   loggedOfficialFields,
+  officialHistoryKinds,
   toLoggedOfficialValue,
 } from '../official/official-correction.ts'
 import {
-  type DatedKind,
-  type DatedRows,
   insertDatedRow,
   loadOfficialDatedRows,
   lockVisibleOfficial,
+  type OfficialHistoryKind,
+  type OfficialHistoryRows,
   supersedeDatedRows,
   updateOfficial,
 } from '../official/official-file.store.ts'
 import {deriveOfficialColumns, type OfficialRow} from '../official/official-row.ts'
-import {leftService} from '../official/official-status.ts'
+import {leftServiceStatus} from '../official/official-status.ts'
 import {alertOverseers} from '../official/overseer.actions.ts'
 import {loadOverseers} from '../official/overseer.store.ts'
 import {orderLines} from '../order/order.store.ts'
@@ -47,15 +47,15 @@ import {
 } from './duplicate.store.ts'
 import {canMergeOrVoidFile, formerFiles} from './former-file.ts'
 
-export type MergeableFile = {row: OfficialRow; rows: DatedRows}
-type DatedRow = DatedRows[DatedKind][number]
+export type PersonnelFileToMerge = {row: OfficialRow; rows: OfficialHistoryRows}
+type DatedRow = OfficialHistoryRows[OfficialHistoryKind][number]
 
 type MergedFile = {
   next: OfficialRow
   /** The posting, salary and status rows that are valid after the merger, latest first. */
-  rows: DatedRows
-  superseded: Record<DatedKind, DatedRow[]>
-  added: Record<DatedKind, DatedRow[]>
+  rows: OfficialHistoryRows
+  superseded: Record<OfficialHistoryKind, DatedRow[]>
+  added: Record<OfficialHistoryKind, DatedRow[]>
   /** The date on which the official returned to service, if one file covers an earlier period of service. */
   backOn: Day | null
   /** The fields on which the files disagree, and which must be corrected before merging. */
@@ -67,10 +67,10 @@ const isValid = ({supersededAt}: DatedRow): boolean => supersededAt === null
 /**
  * Returns true if the file `later` was created for someone returning after they left the service recorded in `earlier`.
  */
-function isReturn(earlier: MergeableFile, later: MergeableFile): boolean {
+function isReturn(earlier: PersonnelFileToMerge, later: PersonnelFileToMerge): boolean {
   const leftOn = earlier.rows.status.find(isValid)?.validFrom ?? ''
   const {enteredOn} = later.row
-  return earlier.row.status === leftService && earlier.row.enteredOn < enteredOn && leftOn <= enteredOn
+  return earlier.row.status === leftServiceStatus && earlier.row.enteredOn < enteredOn && leftOn <= enteredOn
 }
 
 /**
@@ -78,17 +78,17 @@ function isReturn(earlier: MergeableFile, later: MergeableFile): boolean {
  * dated rows that orders wrote.
  */
 export function calculateMergedFile(
-  kept: MergeableFile,
-  other: MergeableFile,
+  kept: PersonnelFileToMerge,
+  other: PersonnelFileToMerge,
   ordered: ReadonlySet<string>,
   times: Pick<Tx, 'today' | 'now'>,
 ): MergedFile {
   const returned = isReturn(kept, other) ? other : isReturn(other, kept) ? kept : null
   const [present, second] = returned === other ? ([other, kept] as const) : ([kept, other] as const)
   const backOn = returned?.row.enteredOn ?? null
-  const byKind = <T>(of: (kind: DatedKind) => T[]) =>
-    Object.fromEntries(datedKinds.map((kind) => [kind, of(kind)])) as Record<DatedKind, T[]>
-  const validIn = ({rows}: MergeableFile, kind: DatedKind): DatedRow[] => rows[kind].filter(isValid)
+  const byKind = <T>(of: (kind: OfficialHistoryKind) => T[]) =>
+    Object.fromEntries(officialHistoryKinds.map((kind) => [kind, of(kind)])) as Record<OfficialHistoryKind, T[]>
+  const validIn = ({rows}: PersonnelFileToMerge, kind: OfficialHistoryKind): DatedRow[] => rows[kind].filter(isValid)
   const all = byKind((kind) => [...validIn(present, kind), ...validIn(second, kind)])
   const rows = byKind((kind) => {
     // Undated rows in the later file apply from the official's return, not from the beginning.
@@ -102,15 +102,16 @@ export function calculateMergedFile(
   })
   const next = buildCurrentOfficialRow(
     mergeUndatedFields(kept.row, present.row, second.row, backOn),
-    rows as DatedRows,
+    rows as OfficialHistoryRows,
     times,
   )
   const conflicts: MergedFile['conflicts'] = []
-  if (!returned && (kept.row.status === leftService) !== (other.row.status === leftService)) conflicts.push('status')
+  if (!returned && (kept.row.status === leftServiceStatus) !== (other.row.status === leftServiceStatus))
+    conflicts.push('status')
   if (!returned && kept.row.personnelType !== other.row.personnelType) conflicts.push('personnelType')
   return {
     next,
-    rows: rows as DatedRows,
+    rows: rows as OfficialHistoryRows,
     superseded: byKind((kind) => all[kind].filter((row) => !rows[kind].includes(row))),
     added: byKind((kind) => rows[kind].filter((row) => !all[kind].includes(row))),
     backOn,
@@ -181,7 +182,7 @@ const isSameLeave = (one: LeaveTable, other: LeaveTable) =>
  * merger, because only a person can decide which file is right.
  */
 async function planLeave(db: Reader, keptId: string, otherId: string) {
-  const people = await loadLeavePeople(db, [keptId, otherId])
+  const people = await loadOfficialLeaveProfiles(db, [keptId, otherId])
   const kept = people.get(keptId)!
   const ending = people.get(otherId)!
   const forms = findMatchingPairs(kept.leaves, ending.leaves, isConflictingLeave)
@@ -299,7 +300,7 @@ export async function mergePersonnelFiles(
   await mergeLeave(tx, plan.leave, reason)
   const accountId = await findOfficialAccountId(tx.db, otherId)
   await moveOfficialReferences(tx.db, otherId, keptId)
-  for (const kind of datedKinds) {
+  for (const kind of officialHistoryKinds) {
     const ids = plan.superseded[kind].map(({id}) => id)
     await supersedeDatedRows(tx.db, kind, ids, tx.now)
     for (const row of plan.added[kind]) await insertDatedRow(tx.db, kind, {...row, officialId: keptId}, [])

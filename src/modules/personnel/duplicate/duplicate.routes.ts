@@ -10,7 +10,7 @@ import {entryKinds} from '../entry/entry-kind.ts'
 import {toOfficialFormValues} from '../official/change/index.ts'
 import {describeDatedRow, readMaskedNationalId, recordPersonnelFileView} from '../official/file/index.ts'
 import {formatPositionName, officialPath, officialsPath} from '../official/official.ts'
-import {datedKinds} from '../official/official-correction.ts'
+import {officialHistoryKinds} from '../official/official-correction.ts'
 import {findVisibleOfficial} from '../official/official-file.store.ts'
 import type {OfficialRow} from '../official/official-row.ts'
 import {resolveOfficialStatus} from '../official/official-status.ts'
@@ -33,11 +33,11 @@ import {
 import {
   canMergeOrVoidFile,
   duplicatesPath,
-  type FormerFileTable,
   formerFilePath,
   formerFiles,
+  type MergedOrVoidedFileTable,
   mergerPath,
-  voidingPath,
+  voidPersonnelFilePath,
 } from './former-file.ts'
 
 type Reader = {caller: Caller; lang: Lang}
@@ -93,7 +93,7 @@ async function duplicatesPage({db}: Deps, {caller: {ability}, lang}: Reader, of:
   }
 }
 
-const formatClosureType = ({officialId}: FormerFileTable, t: Translate) =>
+const formatClosureType = ({officialId}: MergedOrVoidedFileTable, t: Translate) =>
   t(officialId ? 'duplicate.former.merged' : 'duplicate.former.voided')
 
 function buildNotices(
@@ -189,7 +189,7 @@ async function mergerPreview(deps: Deps, {lang}: Reader, kept: OfficialRow, othe
     next: value || null,
     differs: ofKept[at]?.value !== ofOther[at]?.value,
   }))
-  const history = datedKinds.flatMap((kind) => {
+  const history = officialHistoryKinds.flatMap((kind) => {
     // A row that is replaced only to give it a start date is not shown as superseded.
     const aside = plan.superseded[kind].filter(
       (row) => !plan.added[kind].some((it) => it.officialId === row.officialId),
@@ -221,7 +221,7 @@ async function voidingPreview(deps: Deps, {lang}: Reader, row: OfficialRow) {
   }
 }
 
-async function formerFilePage(deps: Deps, {caller, lang}: Reader, row: FormerFileTable, into?: OfficialRow) {
+async function formerFilePage(deps: Deps, {caller, lang}: Reader, row: MergedOrVoidedFileTable, into?: OfficialRow) {
   const t = translator(lang)
   const crumbs = buildCrumbs(t).slice(0, can(caller.ability, 'erase', 'Official', row) ? 2 : 1)
   return {
@@ -281,7 +281,7 @@ export function duplicateRoutes(router: Routes, deps: Deps): void {
     redirect: (_, {kept}) => officialPath(kept.id),
   })
   form('voiding', {
-    path: voidingPath(':id'),
+    path: voidPersonnelFilePath(':id'),
     load: (ctx: Ctx) => closable(ctx, ctx.params.id),
     fields: {reason: correctionReason},
     version: ({version}) => version,

@@ -14,7 +14,7 @@ import {
 } from '#core'
 import {sortKey} from '#thai'
 import type {OfficialRow} from '../official/official-row.ts'
-import {dependentTables, type OfficialReference, officialReferences} from './references.ts'
+import {columnsReferencingOfficials, dependentTables, type OfficialReference} from './references.ts'
 
 export type NameAndBirthDate = Pick<OfficialRow, 'firstName' | 'surname' | 'birthDate'>
 
@@ -99,7 +99,7 @@ export const listFilesMergedInto = (db: Reader, officialIds: string[]) =>
     .orderBy('id')
     .execute()
 
-export const formerFileById = (db: Reader, id: string) => rowById(db, 'formerFile', id)
+export const findFormerPersonnelFile = (db: Reader, id: string) => rowById(db, 'formerFile', id)
 
 type Row = Record<string, unknown>
 
@@ -132,7 +132,7 @@ export async function findMergerObstacles(
   otherId: string,
 ): Promise<FileMergeOrVoidObstacles> {
   const found: FileMergeOrVoidObstacles = {refused: [], dropped: []}
-  for (const reference of officialReferences) {
+  for (const reference of columnsReferencingOfficials) {
     const {group, onePer, ifBoth, appendOnly} = reference
     const others = onePer || appendOnly ? await findReferencingRows(db, reference, otherId) : []
     if (appendOnly && others.length > 0) found.refused.push({group, why: 'appendOnly'})
@@ -150,7 +150,9 @@ export async function findMergerObstacles(
 
 export async function findVoidingObstacles(db: Reader, id: string): Promise<FileMergeOrVoidObstacles> {
   const found: FileMergeOrVoidObstacles = {refused: [], dropped: []}
-  for (const reference of officialReferences.filter(({group}) => !['file', 'cleared', 'uncleared'].includes(group)))
+  for (const reference of columnsReferencingOfficials.filter(
+    ({group}) => !['file', 'cleared', 'uncleared'].includes(group),
+  ))
     for (const row of await findReferencingRows(db, reference, id))
       if (isUnfinished(reference, row)) found.dropped.push({reference, row})
       else found.refused.push({group: reference.group, why: 'used'})
@@ -200,13 +202,14 @@ function replaceReference(db: Writer, {table, column, inText}: OfficialReference
 
 /** Points all references to the official `from` at the official `to`, and deletes `from`. */
 export async function moveOfficialReferences(db: Writer, from: string, to: string): Promise<void> {
-  for (const reference of officialReferences) if (!reference.appendOnly) await replaceReference(db, reference, from, to)
+  for (const reference of columnsReferencingOfficials)
+    if (!reference.appendOnly) await replaceReference(db, reference, from, to)
   await deleteReferencingRows(db, 'official', 'id', from)
 }
 
 /** Deletes an official with the rows of their personnel file. The file's documents must be removed first. */
 export async function deleteOfficialWithFile(db: Writer, id: string): Promise<void> {
-  for (const reference of officialReferences) {
+  for (const reference of columnsReferencingOfficials) {
     if (reference.group === 'cleared') await replaceReference(db, reference, id, null)
     if (reference.group === 'file') await deleteReferencingRows(db, reference.table, reference.column, id)
   }

@@ -4,13 +4,13 @@ import type {Day} from '#thai'
 import {officialPath} from '../official/official.ts'
 import {findVisibleOfficial} from '../official/official-file.store.ts'
 import type {OfficialRow} from '../official/official-row.ts'
-import {formerFileById} from './duplicate.store.ts'
-import {canMergeOrVoidFile, duplicatesPath, formerFilePath, formerFiles, voidingPath} from './former-file.ts'
+import {findFormerPersonnelFile} from './duplicate.store.ts'
+import {canMergeOrVoidFile, duplicatesPath, formerFilePath, formerFiles, voidPersonnelFilePath} from './former-file.ts'
 import {returnToServicePath} from './namesake.ts'
 
 /** Returns the path to which a merged or voided file's URL redirects, or null if the user may not know of the file. */
 export async function findFormerFileRedirect(db: Reader, ability: Ability, id: string): Promise<string | null> {
-  const former = await formerFileById(db, id)
+  const former = await findFormerPersonnelFile(db, id)
   if (!former) return null
   const into = await findVisibleOfficial(db, ability, former.officialId ?? '')
   if (into) return officialPath(into.id)
@@ -27,7 +27,7 @@ export function buildFileLifecycleMenu(ability: Ability, {row, former}: File, to
   const back = returnToServicePath(ability, row, today)
   const closing = [
     {label: t('duplicate.menu.merger'), href: `${duplicatesPath}?of=${row.id}`, icon: 'people'},
-    {label: t('duplicate.menu.voiding'), href: voidingPath(row.id), icon: 'trash'},
+    {label: t('duplicate.menu.voiding'), href: voidPersonnelFilePath(row.id), icon: 'trash'},
   ]
   return [
     ...(back

@@ -10,12 +10,12 @@ declare module '#core' {
     FormerFile: 'read'
   }
   interface Database {
-    formerFile: FormerFileTable
+    formerFile: MergedOrVoidedFileTable
   }
 }
 
 /** `id` is the id that the file had. `officialId` is the file it was merged into; null if it was voided. */
-export type FormerFileTable = {
+export type MergedOrVoidedFileTable = {
   id: string
   officialId: string | null
   unitId: string
@@ -28,7 +28,7 @@ export type FormerFileTable = {
 export const duplicatesPath = `${officialsPath}/duplicates`
 export const formerFilePath = (id: string): string => `${officialsPath}/former/${id}`
 export const mergerPath = (keptId: string, otherId: string): string => `${officialPath(keptId)}/merger/${otherId}`
-export const voidingPath = (id: string): string => `${officialPath(id)}/voiding`
+export const voidPersonnelFilePath = (id: string): string => `${officialPath(id)}/voiding`
 
 /**
  * Returns true if the user may merge or void a personnel file. This needs permission to correct the file, which no one

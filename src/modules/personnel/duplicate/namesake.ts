@@ -6,14 +6,14 @@ import {addDays, type Day, fullName} from '#thai'
 import {datedChangeSchema, type OfficialFormBody, type ParsedOfficialForm} from '../official/change/index.ts'
 import {loadDatedRowsInForce} from '../official/moment/moment.store.ts'
 import {officialPath} from '../official/official.ts'
-import {loadOfficialsByIdIndex} from '../official/official-batch.store.ts'
+import {loadOfficialsByBlindIndex} from '../official/official-batch.store.ts'
 import {nationalIdIndex, type OfficialRow} from '../official/official-row.ts'
-import {leftService, resolveOfficialStatus} from '../official/official-status.ts'
+import {leftServiceStatus, resolveOfficialStatus} from '../official/official-status.ts'
 import {
+  appendUnusualValuesConfirmation,
   areUnusualValuesConfirmed,
   findUnusualOfficialValues,
   isBrowserSubmission,
-  withConfirmationRequest,
 } from '../official/unusual.ts'
 import {newOrderForOfficialPath} from '../order/order.ts'
 import {findNamesakeFiles, type NameAndBirthDate} from './duplicate.store.ts'
@@ -32,7 +32,7 @@ async function namesakes(db: Reader, {firstName, surname, birthDate}: EnteredIde
  */
 export function buildNamesakeWarning(ability: Ability, rows: readonly OfficialRow[]): Message {
   const seen = rows.find((row) => can(ability, 'read', 'Official', row))
-  return {key: `duplicate.namesake.${seen ? (seen.status === leftService ? 'left' : 'seen') : 'unseen'}`}
+  return {key: `duplicate.namesake.${seen ? (seen.status === leftServiceStatus ? 'left' : 'seen') : 'unseen'}`}
 }
 
 /**
@@ -53,7 +53,7 @@ export async function listOfficialFormConfirmations(
   const isNew = found.length > 0 && !found.some(({id}) => id === row?.id)
   const namesake = isNew ? [{field: 'surname', message: buildNamesakeWarning(tx.ability, found)}] : []
   const before = row && (values.salary === row.salary ? row : await withSalaryBeforeChange(tx.db, row, body))
-  return withConfirmationRequest([
+  return appendUnusualValuesConfirmation([
     ...findUnusualOfficialValues(before, values, tx.today, isBrowserSubmission(body)),
     ...namesake,
   ])
@@ -75,7 +75,7 @@ async function withSalaryBeforeChange(db: Reader, row: OfficialRow, body: Offici
  * retirement, or null if that is not possible.
  */
 export const returnToServicePath = (ability: Ability, row: OfficialRow, today: Day): string | null =>
-  row.status === leftService &&
+  row.status === leftServiceStatus &&
   (row.retiresOn === null || row.retiresOn > today) &&
   canSome(ability, 'draft', 'Order') &&
   can(ability, 'correct', 'Official', row)
@@ -92,7 +92,7 @@ export async function buildExistingFilesNotice(
   t: Translate,
 ) {
   const indexes = input.nationalId ? [nationalIdIndex(keys, input.nationalId)] : []
-  const [own] = (await loadOfficialsByIdIndex(db, indexes)).values()
+  const [own] = (await loadOfficialsByBlindIndex(db, indexes)).values()
   const rows = (own ? [own] : await namesakes(db, input)).filter((row) => can(ability, 'read', 'Official', row))
   if (rows.length === 0) return null
   const items = rows.flatMap((row) => {
@@ -105,6 +105,8 @@ export async function buildExistingFilesNotice(
         : []),
     ]
   })
-  const text = t(rows.some(({status}) => status === leftService) ? 'duplicate.known.left' : 'duplicate.known.serving')
+  const text = t(
+    rows.some(({status}) => status === leftServiceStatus) ? 'duplicate.known.left' : 'duplicate.known.serving',
+  )
   return {tone: 'attention', title: t('duplicate.known.title'), text, items}
 }

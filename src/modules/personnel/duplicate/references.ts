@@ -129,7 +129,7 @@ const uncleared: SilentReference[] = [
 ]
 
 /** References that keep the old official's ID after a merger or voiding. */
-export const unchangedOfficialReferences: SilentReference[] = [
+export const referencesKeepingOldOfficialId: SilentReference[] = [
   // Signed or issued records and the audit trail are never rewritten.
   {table: 'signOff'},
   {table: 'followUp'},
@@ -167,6 +167,6 @@ export type OfficialReference = Omit<ConflictPolicy<TableName>, 'onePer' | 'unfi
   group: keyof typeof reportedReferences | 'cleared' | 'uncleared'
 }
 
-export const officialReferences = Object.entries({...reportedReferences, cleared, uncleared}).flatMap(([group, all]) =>
-  all.map((each) => ({column: 'officialId', ...each, group}) as OfficialReference),
+export const columnsReferencingOfficials = Object.entries({...reportedReferences, cleared, uncleared}).flatMap(
+  ([group, all]) => all.map((each) => ({column: 'officialId', ...each, group}) as OfficialReference),
 )

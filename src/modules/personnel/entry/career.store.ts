@@ -5,7 +5,7 @@ import {pluckIds, readJson} from '#lib'
 import {bangkokDay, type Day, fullName} from '#thai'
 import {applyPostingsOnDate} from '../official/moment/moment.store.ts'
 import {formatPositionName} from '../official/official.ts'
-import {leftService, suspendedStatus} from '../official/official-status.ts'
+import {leftServiceStatus, suspendedStatus} from '../official/official-status.ts'
 import {listServiceBreaks, type ServiceBreak} from '../official/tenure/index.ts'
 import type {EntryDetails} from './entry.ts'
 
@@ -111,7 +111,7 @@ async function loadCareerBatch(db: Reader, ids: string[], on?: Day): Promise<Car
   const statusesById = byOfficial(statuses.reverse())
   return officials.map((present) => {
     // An official who entered the service after that date has no data for it, and is treated as out of service.
-    const row = officialsOnDate.get(present.id) ?? {...present, status: leftService}
+    const row = officialsOnDate.get(present.id) ?? {...present, status: leftServiceStatus}
     const named = (kind: string, field = kind) =>
       (noted.get(row.id) ?? [])
         .filter((entry) => entry.kind === kind)
@@ -138,7 +138,7 @@ async function loadCareerBatch(db: Reader, ids: string[], on?: Day): Promise<Car
         ? `${row.positionType} ${row.positionLevel}`
         : named('contract', 'payGroup')[0]?.name || null,
       breaks: listServiceBreaks(row.enteredOn, statusesById.get(row.id) ?? []),
-      stands: row.status === leftService ? 'left' : row.status === suspendedStatus ? 'suspended' : 'serves',
+      stands: row.status === leftServiceStatus ? 'left' : row.status === suspendedStatus ? 'suspended' : 'serves',
       levelSince: days.at(-1) ?? null,
       pay: (paid.get(row.id) ?? []).map((each) => ({
         since: each.validFrom ?? bangkokDay(each.recordedAt),

@@ -1,6 +1,6 @@
 // Builds the audit trail events for entries in personnel files.
 import type {PersonnelEntry} from './entry.ts'
-import {findEntryKind, getEntrySubject} from './entry-kind.ts'
+import {findEntryKind, getEntryPermissionSubject} from './entry-kind.ts'
 
 /** Converts a personnel file entry to the fields stored in its events. */
 export const toEntryEventFields = ({kind, validFrom, validTo, details}: Omit<EntryFields, 'entryId'>) => ({
@@ -19,7 +19,7 @@ export const buildEntryEvent = (
   unitId: string | null,
 ) => ({
   type: `personnel.entry.${verb}`,
-  subject: getEntrySubject(findEntryKind(kind) ?? {}),
+  subject: getEntryPermissionSubject(findEntryKind(kind) ?? {}),
   subjectId: entryId,
   unitId,
 })

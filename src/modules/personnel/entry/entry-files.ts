@@ -4,7 +4,7 @@ import type {Tx} from '#core'
 import type {Keys} from '#lib'
 import {storeFile} from '#services/files'
 import type {Upload} from '#web'
-import {type EntryKind, getEntrySubject} from './entry-kind.ts'
+import {type EntryKind, getEntryPermissionSubject} from './entry-kind.ts'
 
 export const entryDocumentTypes = ['pdf', 'jpg', 'png'] as const
 
@@ -24,7 +24,7 @@ export async function attachEntryDocuments(
     await storeFile(tx, {
       name,
       bytes,
-      subject: getEntrySubject(kind),
+      subject: getEntryPermissionSubject(kind),
       subjectId: entryId,
       unitId,
       kinds: entryDocumentTypes,

@@ -227,5 +227,5 @@ export const entryKinds: readonly EntryKind[] = kinds
 export const findEntryKind = (name: string): EntryKind | undefined => kinds.find((kind) => kind.name === name)
 
 /** Returns the subject under which entries of this type appear in permissions, attachments and the audit trail. */
-export const getEntrySubject = ({narrow}: Pick<EntryKind, 'narrow'>): 'OfficialEntry' | 'OfficialFamily' =>
+export const getEntryPermissionSubject = ({narrow}: Pick<EntryKind, 'narrow'>): 'OfficialEntry' | 'OfficialFamily' =>
   narrow ? 'OfficialFamily' : 'OfficialEntry'

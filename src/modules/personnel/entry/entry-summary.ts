@@ -2,7 +2,7 @@
 import {langs, type Translate, translator} from '#core'
 import {createObjectCache, readJson} from '#lib'
 import {formatBaht, formatDay, fullName, type Lang} from '#thai'
-import type {EntryDetails, EntryState, PersonnelEntry} from './entry.ts'
+import type {EntryDetails, EntryValidityState, PersonnelEntry} from './entry.ts'
 import {type EntryField, type EntryKind, findEntryKind} from './entry-kind.ts'
 
 export type Locale = {t: Translate; lang: Lang}
@@ -97,7 +97,7 @@ export function formatEntryDates(
  * Builds an entry's status badge: upcoming, ended or current. Returns null for a one-off event that has already
  * happened.
  */
-export function buildEntryStatusBadge(kind: EntryKind, state: EntryState, {t}: Locale) {
+export function buildEntryStatusBadge(kind: EntryKind, state: EntryValidityState, {t}: Locale) {
   if (state === 'coming') return {label: t('entry.state.coming'), tone: 'info'}
   if (state === 'ended')
     return {label: t(`entry.state.${kind.shape === 'succession' ? 'former' : 'ended'}`), tone: 'neutral'}

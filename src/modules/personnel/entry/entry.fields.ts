@@ -2,7 +2,7 @@
 import {z} from 'zod'
 import {buildAcceptAttribute} from '#lib/file-kinds'
 import {personTitles} from '#thai'
-import {field, type Input, plainOptions} from '#web'
+import {field, type Input, toUntranslatedOptions} from '#web'
 import {entryDocumentTypes} from './entry-files.ts'
 import type {EntryField, EntryKind} from './entry-kind.ts'
 
@@ -58,7 +58,10 @@ function detailField(kind: EntryKind, definition: EntryField): field.Field {
   if (definition.kind === 'money') return field.money({}, extras)
   const text = field.text(max, extras)
   if (!name.endsWith('Title')) return text
-  return field.custom({...extras, kind: 'select', options: plainOptions(personTitles), width: 'medium'}, text.schema)
+  return field.custom(
+    {...extras, kind: 'select', options: toUntranslatedOptions(personTitles), width: 'medium'},
+    text.schema,
+  )
 }
 
 function dayField(kind: EntryKind, name: 'validFrom' | 'validTo', rule: EntryKind['from']) {

@@ -4,7 +4,7 @@ import {type Day, formatBaht, formatDay, fullName} from '#thai'
 import {pageHead} from '#web'
 import {officialPath, officialsPath} from '../official/official.ts'
 import type {OfficialRow} from '../official/official-row.ts'
-import {entriesPath, listEntriesAsOf, type PersonnelEntry, type RegisterMoment} from './entry.ts'
+import {type AsOfAndKnownDates, entriesPath, listEntriesAsOf, type PersonnelEntry} from './entry.ts'
 import {type EntryKind, entryKinds} from './entry-kind.ts'
 import type {FileEntryActionName} from './entry-ordered.ts'
 import {
@@ -118,7 +118,7 @@ export function buildEntryFormValues(kind: EntryKind, {details, validFrom, valid
 type EntryCardsInput = {
   row: OfficialRow
   entries: readonly PersonnelEntry[]
-  moment: RegisterMoment
+  moment: AsOfAndKnownDates
   /** Whether the page shows a past day. Then nothing can be added, and there are no links to today's entries. */
   past: boolean
   mayKeep(kind: EntryKind): boolean

@@ -1,7 +1,7 @@
 // The record types of personnel file entries. A user who may read an entry may also read its events.
 import {type Ability, can, canSome, type RecordKind, translator} from '#core'
 import {fileDocumentsPermissionField} from '../abilities.ts'
-import {findEntryOwner, loadEntryKindsById, visibleEntryIds, visibleFamilyIds} from './entry.store.ts'
+import {findEntryOwner, loadEntryKindsById, selectVisibleFamilyEntryIds, visibleEntryIds} from './entry.store.ts'
 
 const names: RecordKind['names'] = async (db, ids, lang) => {
   const t = translator(lang)
@@ -34,9 +34,10 @@ const entry: RecordKind = {
 
 const family: RecordKind = {
   label: 'entry.familyRecord',
-  readable: (db, ability) => (canSome(ability, 'read', 'OfficialFamily') ? visibleFamilyIds(db, ability) : null),
+  readable: (db, ability) =>
+    canSome(ability, 'read', 'OfficialFamily') ? selectVisibleFamilyEntryIds(db, ability) : null,
   names,
   confidential: true,
 }
 
-export const entryRecords: Record<string, RecordKind> = {OfficialEntry: entry, OfficialFamily: family}
+export const personnelEntryRecordKinds: Record<string, RecordKind> = {OfficialEntry: entry, OfficialFamily: family}

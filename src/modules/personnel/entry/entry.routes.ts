@@ -37,7 +37,7 @@ import {shouldHideEntryDocuments} from './entry.record.ts'
 import {findCurrentEntry, findEntryIdsWrittenByOrders, listOfficialEntries} from './entry.store.ts'
 import {entriesPath, type PersonnelEntry} from './entry.ts'
 import {toEntryInput, validateFileEntry} from './entry-input.ts'
-import {type EntryKind, findEntryKind, getEntrySubject} from './entry-kind.ts'
+import {type EntryKind, findEntryKind, getEntryPermissionSubject} from './entry-kind.ts'
 import {assertManualEntryChangeAllowed, type FileEntryActionName, listManualEntryActions} from './entry-ordered.ts'
 import {formatEntryDates, formatEntryTitle} from './entry-summary.ts'
 
@@ -206,7 +206,7 @@ async function loadEntriesPage(ctx: Ctx, deps: Deps) {
   const entries = await listOfficialEntries(deps.db, row.id, [kind.name])
   const ids = [...new Set(entries.map(({entryId}) => entryId))]
   const t = translatorFor(ctx)
-  const files = await listFileViewsByRecord(deps, getEntrySubject(kind), ids, t)
+  const files = await listFileViewsByRecord(deps, getEntryPermissionSubject(kind), ids, t)
   if (shouldHideEntryDocuments(caller.ability, kind.name, row))
     for (const [id, own] of files)
       files.set(

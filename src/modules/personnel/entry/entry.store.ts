@@ -192,7 +192,7 @@ export function visibleEntryIds(db: Reader, ability: Ability) {
 }
 
 /** Builds the query for the IDs of the confidential family entries that the user may see. */
-export const visibleFamilyIds = (db: Reader, ability: Ability) =>
+export const selectVisibleFamilyEntryIds = (db: Reader, ability: Ability) =>
   db
     .selectFrom('officialEntry')
     .innerJoin('official', 'official.id', 'officialEntry.officialId')

@@ -14,7 +14,7 @@ export type EntryDetails = Record<string, string | number | null>
 export type PersonnelEntry = Omit<EntryTable, 'details'> & {details: EntryDetails}
 
 /** The moment as of which a file is read: what was true on `asOf`, as known at the end of `knownOn`. */
-export type RegisterMoment = {asOf: Day; knownOn: Day | null}
+export type AsOfAndKnownDates = {asOf: Day; knownOn: Day | null}
 
 /** Returns the UTC timestamp at which a day ends in Thailand. Anything recorded before it was known on that day. */
 export const endOfDay = (day: Day): string => `${day}T17:00:00.000Z`
@@ -28,8 +28,8 @@ export function isRowValidAsKnownOn({recordedAt, supersededAt}: Recorded, knownO
   return recordedAt < end && (supersededAt === null || supersededAt >= end)
 }
 
-export type EntryState = 'holds' | 'ended' | 'coming'
-type EntryWithState = {entry: PersonnelEntry; state: EntryState}
+export type EntryValidityState = 'holds' | 'ended' | 'coming'
+type EntryWithState = {entry: PersonnelEntry; state: EntryValidityState}
 
 /**
  * The entries of one kind as of a moment: those that were known then and had begun. With `coming`, also those that begin
@@ -38,7 +38,7 @@ type EntryWithState = {entry: PersonnelEntry; state: EntryState}
 export function listEntriesAsOf(
   rows: readonly PersonnelEntry[],
   {shape}: Pick<EntryKind, 'shape'>,
-  {asOf, knownOn}: RegisterMoment,
+  {asOf, knownOn}: AsOfAndKnownDates,
   coming = false,
 ): EntryWithState[] {
   const known = rows.filter((row) => isRowValidAsKnownOn(row, knownOn)).sort(latestFirst)

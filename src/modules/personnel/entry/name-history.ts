@@ -1,6 +1,6 @@
 // Derives an official's name on a given date from the name changes in their personnel file.
 import type {Day} from '#thai'
-import {listEntriesAsOf, type PersonnelEntry, type RegisterMoment} from './entry.ts'
+import {type AsOfAndKnownDates, listEntriesAsOf, type PersonnelEntry} from './entry.ts'
 
 export type OfficialNameParts = {title: string; firstName: string; surname: string}
 
@@ -22,11 +22,11 @@ export const getNameBeforeChange = ({details}: PersonnelEntry): OfficialNamePart
  */
 export function getDisplayNameAsOf(
   entries: readonly PersonnelEntry[],
-  moment: RegisterMoment,
+  moment: AsOfAndKnownDates,
   today: Day,
   now: OfficialNameParts,
 ): OfficialNameParts {
-  const holding = (at: RegisterMoment) =>
+  const holding = (at: AsOfAndKnownDates) =>
     listEntriesAsOf(entries, {shape: 'succession'}, at).find(({state}) => state === 'holds')?.entry.id
   const borne = holding(moment)
   return borne !== undefined && borne === holding({asOf: today, knownOn: null})
@@ -40,7 +40,7 @@ export function getDisplayNameAsOf(
  */
 export function deriveNameAsOf(
   entries: readonly PersonnelEntry[],
-  moment: RegisterMoment,
+  moment: AsOfAndKnownDates,
   otherwise: OfficialNameParts,
 ): OfficialNameParts {
   const shown = listEntriesAsOf(entries, {shape: 'succession'}, moment, true)

@@ -25,8 +25,8 @@ import {
   hashResponsibilityKey,
   listHandoverUsers,
 } from './handover.read.ts'
-import {selectResponsibilityTransfers, successions} from './handover.store.ts'
-import {handoverNoticeDays, handoverPath, type Succession} from './handover.ts'
+import {responsibilityTransfers, selectResponsibilityTransfers} from './handover.store.ts'
+import {handoverNoticeDays, handoverPath, type ResponsibilityTransferRow} from './handover.ts'
 
 const thai = translator('th')
 
@@ -36,7 +36,7 @@ const thai = translator('th')
  */
 export const buildSuccessionEvent = (
   {kinds, from}: Handover,
-  {kind, secret}: Pick<Succession, 'kind' | 'secret'>,
+  {kind, secret}: Pick<ResponsibilityTransferRow, 'kind' | 'secret'>,
 ): EventExtras =>
   secret ? {subjectId: newId()} : {unitId: from.unitId, after: {work: thai(kinds.get(kind)?.label ?? 'succession.one')}}
 
@@ -219,7 +219,7 @@ export async function handOverResponsibilities(
     const {refused, passed} = await transferAll(tx, deps, from, trial.atOnce, day)
     const atRows = [...refused, ...trial.refused].map(([{row}, message]) => ({field: rowField('to', row.key), message}))
     if (problems.length + atRows.length > 0) throw invalid([...problems, ...atRows])
-    function stateOf(choice: HandoverChoice): Succession['state'] {
+    function stateOf(choice: HandoverChoice): ResponsibilityTransferRow['state'] {
       if (choice.way === 'stay') return 'stays'
       if (trial.atOnce.includes(choice)) return passed.has(choice) ? 'passed' : 'gone'
       return choice.row.mayPass ? 'agreed' : 'proposed'
@@ -241,8 +241,8 @@ export async function handOverResponsibilities(
         recordedBy: String(tx.actor.accountId),
       }
       if (way === 'leave' && row.entry)
-        await successions.remove(tx, row.entry, 'withdrawn', buildSuccessionEvent(handover, next))
-      else await successions.put(tx, row.entry, next, next.state, buildSuccessionEvent(handover, next))
+        await responsibilityTransfers.remove(tx, row.entry, 'withdrawn', buildSuccessionEvent(handover, next))
+      else await responsibilityTransfers.put(tx, row.entry, next, next.state, buildSuccessionEvent(handover, next))
     }
     return handoverPath(from.officialId)
   })
@@ -257,7 +257,7 @@ const isBackWithHolder = async (
   deps: Deps,
   from: ResponsibilityHolder,
   kind: ResponsibilityKind,
-  entry: Succession,
+  entry: ResponsibilityTransferRow,
 ) =>
   (await kind.of(tx.db, from, entry.fromDay, thai, deps)).some(({id, label, continues}) =>
     continues
@@ -284,11 +284,17 @@ export async function handBackResponsibilities(
   for (const {entry, kind, item} of undone) {
     const outcome = rows.find(({key}) => key === entry.itemKey)?.outcome
     if (!outcome) continue
-    const locked = await successions.locked(tx, entry.id, entry.version)
+    const locked = await responsibilityTransfers.locked(tx, entry.id, entry.version)
     const refuse = (message: Message) => problems.push({field: rowField('outcome', entry.itemKey), message})
     const event = buildSuccessionEvent(handover, entry)
     if (outcome === 'keep')
-      await successions.change(tx, locked, {departsOn: departure?.day ?? null, orderNumber}, 'upheld', event)
+      await responsibilityTransfers.change(
+        tx,
+        locked,
+        {departsOn: departure?.day ?? null, orderNumber},
+        'upheld',
+        event,
+      )
     else if (isOutOfServiceOn(timeline, clampToTodayOrLater(tx.today, entry.fromDay)))
       refuse({key: 'succession.problem.gone'})
     else {
@@ -304,7 +310,7 @@ export async function handBackResponsibilities(
           .catch((error) => refuse(explainTransferRefusal(error)))
       else if (!(await isBackWithHolder(tx, deps, from, kind, entry)))
         refuse({key: 'succession.problem.notReturned', values: {name: from.name}})
-      await successions.remove(tx, locked, 'returned', event)
+      await responsibilityTransfers.remove(tx, locked, 'returned', event)
     }
   }
   if (problems.length > 0) throw invalid(problems)

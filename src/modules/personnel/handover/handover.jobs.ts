@@ -26,18 +26,23 @@ import {
 } from './handover.read.ts'
 import {
   replaceHandoverNotice,
+  responsibilityTransfers,
   selectHandoverNotices,
   selectOfficialsInHandover,
   selectResponsibilityTransfers,
   selectTransfersWithTextToClear,
-  successions,
 } from './handover.store.ts'
-import {type HandoverStep, handoverNoticeDays, type Succession} from './handover.ts'
+import {type HandoverStep, handoverNoticeDays, type ResponsibilityTransferRow} from './handover.ts'
 
 /**
  * Runs `act` in a transaction with the official locked. Does nothing if the succession has changed since it was read.
  */
-const withUnchangedSuccession = (deps: Deps, caller: Caller, entry: Succession, act: (tx: Tx) => Promise<void>) =>
+const withUnchangedSuccession = (
+  deps: Deps,
+  caller: Caller,
+  entry: ResponsibilityTransferRow,
+  act: (tx: Tx) => Promise<void>,
+) =>
   transact(deps, caller, async (tx) => {
     await lockOfficials(tx.db, [entry.officialId])
     const current = await selectResponsibilityTransfers(tx.db, entry.officialId)
@@ -47,11 +52,11 @@ const withUnchangedSuccession = (deps: Deps, caller: Caller, entry: Succession, 
 const setSuccessionState = (
   tx: Tx,
   handover: Handover,
-  entry: Succession,
-  state: Succession['state'],
+  entry: ResponsibilityTransferRow,
+  state: ResponsibilityTransferRow['state'],
   problem?: Message,
 ) =>
-  successions.change(
+  responsibilityTransfers.change(
     tx,
     entry,
     {state, problem: problem ? JSON.stringify(problem) : null, ...(state === 'passed' && {fromDay: tx.today})},
@@ -67,14 +72,14 @@ async function dropOutdated(deps: Deps, system: Caller, handover: Handover): Pro
   for (const entry of handover.pending.filter(({kind}) => handover.kinds.has(kind))) {
     if (handover.hasLostCause(entry) && !handover.departure)
       await withUnchangedSuccession(deps, system, entry, (tx) =>
-        successions.remove(tx, entry, 'withdrawn', buildSuccessionEvent(handover, entry)),
+        responsibilityTransfers.remove(tx, entry, 'withdrawn', buildSuccessionEvent(handover, entry)),
       )
     else if (entry.fromDay <= handover.today && !handover.rows.some((row) => row.entry === entry))
       await withUnchangedSuccession(deps, system, entry, (tx) => setSuccessionState(tx, handover, entry, 'gone'))
   }
 }
 
-type DueTransfer = {handover: Handover; row: HandoverRow; entry: Succession; sender: Caller | null}
+type DueTransfer = {handover: Handover; row: HandoverRow; entry: ResponsibilityTransferRow; sender: Caller | null}
 
 async function runDueTransfer(deps: Deps, system: Caller, {handover, row, entry, sender}: DueTransfer): Promise<void> {
   const {from, today} = handover
@@ -173,7 +178,7 @@ export const handOverNightly: JobRunner = async (deps, {caller, signal}) => {
   // delete them.
   for (const entry of await selectTransfersWithTextToClear(deps.db, addMonths(deps.clock.today(), -12)))
     await withUnchangedSuccession(deps, caller, entry, (tx) =>
-      successions.change(
+      responsibilityTransfers.change(
         tx,
         entry,
         {label: null, problem: null},

@@ -20,9 +20,9 @@ import {callout, type FormModel, rowField} from '#web'
 import {findUnitHeadOffice} from '../leave/approver.ts'
 import {loadDatedRowsInForce} from '../official/moment/moment.store.ts'
 import {formatOrderNumber} from '../order/order.ts'
-import {canArrangeHandover, canReadSuccessionLabel, type HandoverRow, type HandoverView} from './handover.read.ts'
+import {canArrangeHandover, canReadHandoverItemLabel, type HandoverRow, type HandoverView} from './handover.read.ts'
 import {findDepartureOrder} from './handover.store.ts'
-import {handoverPath, type Succession} from './handover.ts'
+import {handoverPath, type ResponsibilityTransferRow} from './handover.ts'
 import {buildHandoverMemoBody} from './handover.wording.ts'
 
 const sections = ['passed', 'agreed', 'waiting', 'proposed', 'refused', 'revoked', 'open', 'stays', 'gone'] as const
@@ -34,7 +34,11 @@ function sectionOf(state: HandoverRow['state'], isAhead: boolean): (typeof secti
 }
 
 function buildLines({handover, person, rows, done}: HandoverView, t: Translate) {
-  function statusOf(state: HandoverRow['state'], entry: Succession | undefined, setback?: TransferObstacle) {
+  function statusOf(
+    state: HandoverRow['state'],
+    entry: ResponsibilityTransferRow | undefined,
+    setback?: TransferObstacle,
+  ) {
     const section = sectionOf(state, !!entry && entry.fromDay > handover.today)
     const plan = section === 'passed' || section === 'agreed' || section === 'proposed' ? entry : undefined
     const values = plan && {name: plan.successorName ?? '', day: plan.fromDay, by: plan.recordedByName}
@@ -45,7 +49,7 @@ function buildLines({handover, person, rows, done}: HandoverView, t: Translate) 
       detail: values ? t(values.name ? 'succession.detail.to' : 'succession.detail.end', values) : null,
     }
   }
-  function problemOf(entry: Succession, mayPass: boolean): string {
+  function problemOf(entry: ResponsibilityTransferRow, mayPass: boolean): string {
     if (handover.hasLostCause(entry)) return t('succession.problem.dayChanged')
     // The reason may reveal the successor's private interests, so only users who may make the transfer see it.
     if (!mayPass) return t('succession.problem.failed')
@@ -65,7 +69,7 @@ function buildLines({handover, person, rows, done}: HandoverView, t: Translate) 
   }))
   const over = done.map((entry) => ({
     kind: t(handover.kinds.get(entry.kind)?.label ?? 'succession.one'),
-    label: canReadSuccessionLabel(entry, person) ? entry.label : null,
+    label: canReadHandoverItemLabel(entry, person) ? entry.label : null,
     ...statusOf(entry.state === 'passed' ? 'passed' : 'gone', entry, entry.setback),
   }))
   return {open, over}
@@ -113,7 +117,7 @@ export function handBackPage({undone, person}: HandoverView, form: FormModel, t:
   const rows = undone.map(({entry, kind, item}) => ({
     key: entry.itemKey,
     kind: t(kind.label),
-    label: item?.label ?? (canReadSuccessionLabel(entry, person) ? entry.label : null),
+    label: item?.label ?? (canReadHandoverItemLabel(entry, person) ? entry.label : null),
     detail: t(entry.successorName ? 'succession.detail.to' : 'succession.detail.end', {
       name: entry.successorName ?? '',
       day: entry.fromDay,

@@ -16,7 +16,12 @@ import {
   selectPreviousDayGrants,
   selectResponsibilityTransfers,
 } from './handover.store.ts'
-import {type HandoverNotice, handoverNoticeDays, pendingSuccessionStates, type Succession} from './handover.ts'
+import {
+  type HandoverNotice,
+  handoverNoticeDays,
+  pendingSuccessionStates,
+  type ResponsibilityTransferRow,
+} from './handover.ts'
 
 export type HandoverUser = Pick<Caller, 'actor' | 'ability'>
 
@@ -25,18 +30,18 @@ export type HandoverRow = {
   kindName: string
   kind: ResponsibilityKind
   item: Responsibility
-  entry: Succession | undefined
+  entry: ResponsibilityTransferRow | undefined
   /**
    * The handover status. `open`: nothing is decided yet. `new`: the official received the responsibility after moving.
    */
-  state: Succession['state'] | 'open' | 'new'
+  state: ResponsibilityTransferRow['state'] | 'open' | 'new'
 }
 
 /**
  * A transfer made for a departure that was later cancelled or rescheduled. `item` is set if this type of responsibility
  * can be transferred back.
  */
-type OutdatedTransfer = {entry: Succession; kind: ResponsibilityKind; item: Responsibility | undefined}
+type OutdatedTransfer = {entry: ResponsibilityTransferRow; kind: ResponsibilityKind; item: Responsibility | undefined}
 
 export type Handover = NonNullable<Awaited<ReturnType<typeof readHandover>>>
 export type HandoverView = NonNullable<ReturnType<typeof buildHandoverView>>
@@ -91,9 +96,9 @@ export const hashResponsibilityKey = (kind: string, id: string) => hashToken(`${
 async function withSetback(
   db: Reader,
   from: ResponsibilityHolder,
-  entry: Succession,
+  entry: ResponsibilityTransferRow,
   kind?: ResponsibilityKind,
-): Promise<Succession & {setback?: TransferObstacle | undefined}> {
+): Promise<ResponsibilityTransferRow & {setback?: TransferObstacle | undefined}> {
   if (!kind?.setbacks || entry.state !== 'passed' || !entry.successorId) return entry
   const to = await findResponsibilityHolder(db, entry.successorId)
   const all = to ? await kind.setbacks(db, from, to, entry.fromDay) : []
@@ -117,9 +122,10 @@ export async function readHandover(deps: Deps, caller: HandoverUser, officialId:
   ])
   const departures = listOfficialDepartures(await loadServiceTimeline(db, officialId, 'expected'))
   const departure = findDepartureForHandover(departures, notice, today)
-  const hasLostCause = ({departsOn}: Succession) => departsOn !== null && !departures.some(({day}) => day === departsOn)
+  const hasLostCause = ({departsOn}: ResponsibilityTransferRow) =>
+    departsOn !== null && !departures.some(({day}) => day === departsOn)
   const hasMoved = departure && !departure.isFinal && departure.day <= today && departure.day === notice?.departsOn
-  function stateOf(key: string, entry: Succession | undefined): HandoverRow['state'] {
+  function stateOf(key: string, entry: ResponsibilityTransferRow | undefined): HandoverRow['state'] {
     if (!entry) return hasMoved && !notice?.itemKeys.includes(key) ? 'new' : 'open'
     if (entry.state !== 'stays') return hasLostCause(entry) ? 'failed' : entry.state
     return departure && (departure.isFinal || departure.day !== entry.departsOn) ? 'open' : 'stays'
@@ -155,7 +161,7 @@ export async function readHandover(deps: Deps, caller: HandoverUser, officialId:
   )
   // Successions of an earlier handover are shown only in the audit trail.
   const since = addDays(departure?.day ?? over.at(-1)?.fromDay ?? today, -handoverNoticeDays)
-  const isCurrent = ({fromDay, departsOn}: Succession) =>
+  const isCurrent = ({fromDay, departsOn}: ResponsibilityTransferRow) =>
     fromDay >= since || departsOn === (departure?.day ?? over.at(-1)?.departsOn ?? '')
   return {
     from,
@@ -181,7 +187,7 @@ export async function findTransferApproverCaller(
   deps: Deps,
   {from, today}: Handover,
   {item}: HandoverRow,
-  {recordedBy, fromDay}: Succession,
+  {recordedBy, fromDay}: ResponsibilityTransferRow,
 ) {
   const actor = await findAccountActor(deps.db, recordedBy, today)
   if (!actor) return null
@@ -203,7 +209,10 @@ export async function findTransferApproverCaller(
 export const canArrangeHandover = ({from}: Handover, {ability}: HandoverUser): boolean =>
   can(ability, 'handOver', 'Official', {id: from.officialId, unitId: from.unitId})
 
-export function canReadSuccessionLabel({readers, officialId}: Succession, {actor}: HandoverUser): boolean {
+export function canReadHandoverItemLabel(
+  {readers, officialId}: ResponsibilityTransferRow,
+  {actor}: HandoverUser,
+): boolean {
   const grants = readJson<Record<string, string[]>>(readers)[actor.accountId ?? '']
   return (
     !!grants && (actor.officialId === officialId || grants.every((id) => actor.grants.some((grant) => grant.id === id)))
@@ -219,12 +228,15 @@ export const listOutdatedTransfersToReview = (handover: Handover, person: Handov
   handover.undone.filter(({entry, item}) => {
     if (item) return item.mayPass(person.ability)
     const {officialId: id, unitId} = handover.from
-    const hasPassedIt = entry.recordedBy === person.actor.accountId && canReadSuccessionLabel(entry, person)
+    const hasPassedIt = entry.recordedBy === person.actor.accountId && canReadHandoverItemLabel(entry, person)
     return !entry.secret && (hasPassedIt || can(person.ability, 'correct', 'Official', {id, unitId}))
   })
 
 /** Calculates the form version for optimistic locking. It changes only when a succession of one of `rows` changes. */
-export function calculateHandoverVersion(rows: readonly HandoverRow[], entries: readonly Succession[]): number {
+export function calculateHandoverVersion(
+  rows: readonly HandoverRow[],
+  entries: readonly ResponsibilityTransferRow[],
+): number {
   const own = entries.filter(({itemKey}) => rows.some(({key}) => key === itemKey))
   return 1 + crc32(own.map(({id, version}) => id + version).join())
 }
@@ -239,7 +251,7 @@ export function buildHandoverView(handover: Handover, person: HandoverUser, hasT
   const seesWhole =
     canArrangeHandover(handover, person) ||
     all.some(({item, mayPass}) => mayPass && !item.secret) ||
-    handover.done.some((entry) => entry.recordedBy === actor.accountId && canReadSuccessionLabel(entry, person))
+    handover.done.some((entry) => entry.recordedBy === actor.accountId && canReadHandoverItemLabel(entry, person))
   const rows = all.filter(({item, mayPass}) => (item.secret ? mayPass : seesWhole))
   const undone = listOutdatedTransfersToReview(handover, person)
   if (!seesWhole && !hasTask && rows.length + undone.length === 0) return null

@@ -2,7 +2,7 @@ import {transact} from '#core'
 import {notFound, orNotFound} from '#lib'
 import {showWithSignedCopies} from '#services/documents'
 import type {Lang} from '#thai'
-import {type Ctx, callerWithSubmission, type DefinePages, formGroup, rowField, translatorFor} from '#web'
+import {type Ctx, formGroup, getCallerWithSubmissionId, type PageRouteRegistrar, rowField, translatorFor} from '#web'
 import {officialPath} from '../official/official.ts'
 import {handBackResponsibilities, handOverResponsibilities} from './handover.actions.ts'
 import {
@@ -26,7 +26,7 @@ import {findHandoverNotice} from './handover.store.ts'
 import {handoverPath} from './handover.ts'
 import {editableHandoverMemo} from './handover.wording.ts'
 
-export const handoverRoutes: DefinePages = (router, deps) => {
+export const handoverRoutes: PageRouteRegistrar = (router, deps) => {
   async function load({state: {caller}, params}: Ctx, lang: Lang): Promise<HandoverView> {
     const handover = orNotFound(await readHandover(deps, caller, String(params.id), lang))
     // Handover tasks are recalculated at night, so a task on the Today page may link here when the user has nothing
@@ -74,7 +74,7 @@ export const handoverRoutes: DefinePages = (router, deps) => {
       const {lang} = ctx.state
       await handOverResponsibilities(
         deps,
-        callerWithSubmission(ctx),
+        getCallerWithSubmissionId(ctx),
         lang === 'th' ? view : await load(ctx, 'th'),
         input,
         version,
@@ -96,7 +96,7 @@ export const handoverRoutes: DefinePages = (router, deps) => {
       return {...plain, ...handBackPage(view, plain.form, translatorFor(ctx))}
     },
     async handle(view, input, {ctx}): Promise<string> {
-      await transact(deps, callerWithSubmission(ctx), (tx) => handBackResponsibilities(tx, deps, view, input))
+      await transact(deps, getCallerWithSubmissionId(ctx), (tx) => handBackResponsibilities(tx, deps, view, input))
       return announced(ctx, view)
     },
     redirect: (location) => location,

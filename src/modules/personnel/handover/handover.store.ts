@@ -4,7 +4,7 @@ import {loadOfficialNames} from '../official/official-records.store.ts'
 import {orderActions, vacatesPosition} from '../order/order.ts'
 import {type HandoverNotice, handoverPath, pendingSuccessionStates} from './handover.ts'
 
-export const successions = withEvents('succession', {
+export const responsibilityTransfers = withEvents('succession', {
   subject: 'Succession',
   of: 'officialId',
   event: 'personnel.succession',

@@ -5,12 +5,12 @@ import {officialPath} from '../official/official.ts'
 
 declare module '#core' {
   interface Database {
-    succession: Succession
+    succession: ResponsibilityTransferRow
     handoverNotice: HandoverNotice
   }
 }
 
-export type Succession = {
+export type ResponsibilityTransferRow = {
   id: string
   officialId: string
   kind: string
@@ -57,7 +57,7 @@ export type HandoverNotice = {
 
 export type HandoverStep = 'arrange' | 'confirm' | 'failed' | 'waiting' | 'undone'
 
-export const pendingSuccessionStates: readonly Succession['state'][] = ['proposed', 'agreed', 'failed']
+export const pendingSuccessionStates: readonly ResponsibilityTransferRow['state'][] = ['proposed', 'agreed', 'failed']
 
 export const handoverJob = 'personnel.hand-over'
 export const handoverPath = (officialId: string): string => `${officialPath(officialId)}/handover`

@@ -2,12 +2,12 @@
 import {can, type Deps, isDuplicateKeyError, type Tx, transact} from '#core'
 import {conflict} from '#lib'
 import type {JobResult, JobRun} from '#services/jobs'
-import {loadOfficialsByIdIndex, lockOfficials} from '../official/official-batch.store.ts'
+import {loadOfficialsByBlindIndex, lockOfficials} from '../official/official-batch.store.ts'
 import {buildNewOfficialRow, nationalIdIndex, type OfficialRow} from '../official/official-row.ts'
-import {imports, selectImportRows} from './import.store.ts'
+import {personnelImports, selectImportRows} from './import.store.ts'
 import {type ConflictingImportRow, importPath} from './import.ts'
 import {catchImportConflicts, ImportConflictError} from './import-conflicts.ts'
-import {type ImportDirectory, loadImportDirectory} from './import-directory.ts'
+import {type ImportUnitLookup, loadImportDirectory} from './import-directory.ts'
 import {
   applyOfficialFieldChanges,
   type ImportedOfficialChanges,
@@ -31,7 +31,7 @@ export async function applyImport(deps: Deps, run: JobRun, importId: string): Pr
 }
 
 async function applyRows(deps: Deps, run: JobRun, tx: Tx, importId: string): Promise<JobResult> {
-  const row = await imports.lockForUpdate(tx, importId, 'read', null)
+  const row = await personnelImports.lockForUpdate(tx, importId, 'read', null)
   if (row.state !== 'previewed') throw conflict('import.problem.not.apply')
   const tooMany = await checkImportMoveLimit(tx, importId)
   if (tooMany) throw orderRequiredRefusal(tooMany)
@@ -64,7 +64,7 @@ async function applyRows(deps: Deps, run: JobRun, tx: Tx, importId: string): Pro
   })
   if (touched.length > 0) throw new ImportConflictError(touched)
   const applied = {state: 'applied', appliedAt: tx.now, appliedByName: tx.actor.name, touched: null} as const
-  await imports.change(tx, row, applied, 'applied', {after: {created: row.created, changed: row.changed}})
+  await personnelImports.change(tx, row, applied, 'applied', {after: {created: row.created, changed: row.changed}})
   const result = {
     location: importPath(importId),
     said: {key: 'import.said.applied', values: {created: row.created, changed: row.changed}},
@@ -80,12 +80,12 @@ async function prepareAdditions(
   {keys}: Deps,
   tx: Tx,
   rows: readonly DecryptedRow[],
-  {within}: ImportDirectory,
+  {within}: ImportUnitLookup,
   touched: ConflictingImportRow[],
 ): Promise<ImportedOfficialChanges> {
   const effect: ImportedOfficialChanges = {created: [], changed: []}
   const index = ({content}: DecryptedRow) => nationalIdIndex(keys, content.nationalId)
-  const taken = await loadOfficialsByIdIndex(tx.db, rows.map(index), true)
+  const taken = await loadOfficialsByBlindIndex(tx.db, rows.map(index), true)
   for (const row of rows) {
     const {official} = row.content
     const nationalIdIndex = index(row)
@@ -103,7 +103,7 @@ async function prepareAdditions(
 async function prepareChanges(
   tx: Tx,
   rows: readonly DecryptedRow[],
-  {within}: ImportDirectory,
+  {within}: ImportUnitLookup,
   touched: ConflictingImportRow[],
 ): Promise<ImportedOfficialChanges> {
   const effect: ImportedOfficialChanges = {created: [], changed: []}

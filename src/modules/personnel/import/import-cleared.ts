@@ -2,11 +2,11 @@
 import type {ImportRemark} from '#lib/tables'
 import {personnelColumnHeading} from '../workbook/columns.ts'
 import type {PlannedImportRow} from './import-match.ts'
-import {listChangedCells, type UnitNames} from './import-row.ts'
+import {listChangedCells, type WorkbookUnitNameLookup} from './import-row.ts'
 
 export const clearedValuesMessageKey = 'import.cleared'
 
-export function createClearedValueCounter(namesOf: UnitNames) {
+export function createClearedValueCounter(namesOf: WorkbookUnitNameLookup) {
   const counts = new Map<string, number>()
   return {
     add(planned: readonly PlannedImportRow[]): void {

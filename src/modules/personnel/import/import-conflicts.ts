@@ -3,7 +3,7 @@
 import {type Deps, isDiskFullError, isRowReferencedError, transact} from '#core'
 import {Refusal} from '#lib'
 import type {JobResult, JobRun} from '#services/jobs'
-import {imports} from './import.store.ts'
+import {personnelImports} from './import.store.ts'
 import {type ConflictingImportRow, importPath} from './import.ts'
 
 /**
@@ -51,9 +51,9 @@ async function recordConflicts(
     said: {key: 'import.said.held', values: {count: rows.length}},
   }
   await transact(deps, run.caller, async (tx) => {
-    const row = await imports.lockForUpdate(tx, importId, 'read', null)
+    const row = await personnelImports.lockForUpdate(tx, importId, 'read', null)
     const touched = JSON.stringify({count: rows.length, rows: rows.slice(0, maxListedConflicts)})
-    await imports.change(tx, row, {touched}, verb, {after: {rows: rows.length}})
+    await personnelImports.change(tx, row, {touched}, verb, {after: {rows: rows.length}})
     await run.conclude(tx, result)
   })
   return result

@@ -6,17 +6,17 @@ import {allUnits} from '../unit/unit.store.ts'
 import {buildUnitDirectory} from '../unit/unit-directory.ts'
 import type {ImportUnit} from '../workbook/unit-lookup.ts'
 import {toImportUnits} from '../workbook/unit-vocabulary.ts'
-import type {UnitNames} from './import-row.ts'
+import type {WorkbookUnitNameLookup} from './import-row.ts'
 
-export type ImportDirectory = {
+export type ImportUnitLookup = {
   units: ImportUnit[]
   /** The ids of the open units to which the importing user may add officials. */
   within: ReadonlySet<string>
   officeOf(unitId: string): string | undefined
-  namesOf: UnitNames
+  namesOf: WorkbookUnitNameLookup
 }
 
-export async function loadImportDirectory(db: Reader, ability: Ability): Promise<ImportDirectory> {
+export async function loadImportDirectory(db: Reader, ability: Ability): Promise<ImportUnitLookup> {
   const directory = buildUnitDirectory(await allUnits(db))
   const units = toImportUnits(directory.values(), (unitId) => can(ability, 'create', 'Official', {unitId}))
   const officeOf = (unitId: string) => directory.get(unitId)?.officeId

@@ -11,7 +11,7 @@ import {personnelColumnHeading} from '../workbook/columns.ts'
 import type {FieldChange} from './import.ts'
 import {pickChangedValues} from './import-effect.ts'
 import {formatImportedName, type PlannedRow, rejectImportRow} from './import-plan.ts'
-import {listChangedCells, type UnitNames} from './import-row.ts'
+import {listChangedCells, type WorkbookUnitNameLookup} from './import-row.ts'
 import {formatImportValue} from './import-value.ts'
 
 type Row = PlannedRow<OfficialRow>
@@ -65,7 +65,7 @@ const minQuestionsForBulkAnswer = 4
  * The input for checking doubtful values. `byPerson` is false for an unattended import, which has no preview and
  * protects only values that were last changed outside an import.
  */
-type Context = {answers: ImportAnswers; namesOf: UnitNames; today: Day; byPerson: boolean}
+type Context = {answers: ImportAnswers; namesOf: WorkbookUnitNameLookup; today: Day; byPerson: boolean}
 
 export type DoubtfulValueChecker = ReturnType<typeof createDoubtfulValueChecker>
 

@@ -2,34 +2,35 @@
 import {type Keys, newId} from '#lib'
 import type {ImportRemark} from '#lib/tables'
 import {recalculateOfficialColumns} from '../official/official-row.ts'
-import type {RefusedRow, WorkbookReading} from '../workbook/reading.ts'
+import type {OfficialsWorkbookParseResult, RefusedRow} from '../workbook/reading.ts'
 import type {ImportCounts} from './import.ts'
 import type {PlannedImportRow} from './import-match.ts'
 import {formatImportedName} from './import-plan.ts'
 import {
   buildColumnSet,
-  type ColumnSet,
-  changesOrderControlledFields,
+  type ColumnBitmask,
   encryptImportRow,
+  hasChangesRequiringPersonnelOrder,
   type ImportRowContent,
+  importRowWarningBit,
   listChangedCells,
-  orderControlledChangeFlag,
-  rowHasWarningFlag,
-  type UnitNames,
+  overwritesOrderManagedValueFlag,
+  type WorkbookUnitNameLookup,
 } from './import-row.ts'
 import type {ImportRowTable} from './tables.ts'
 
 type DraftContext = {
   keys: Pick<Keys, 'file'>
   importId: string
-  namesOf: UnitNames
+  namesOf: WorkbookUnitNameLookup
   /** The warnings from parsing the workbook, by row number. */
   warnings: ReadonlyMap<number, ImportRemark[]>
   /** Whether the row is applied at once, so that the values of a new official need not be stored here. */
   atOnce?: boolean
 }
 
-export const groupImportWarningsByRow = ({warnings}: WorkbookReading) => Map.groupBy(warnings, ({row}) => row ?? 0)
+export const groupImportWarningsByRow = ({warnings}: OfficialsWorkbookParseResult) =>
+  Map.groupBy(warnings, ({row}) => row ?? 0)
 
 /**
  * Builds the stored preview row for a planned row. A new official gets an id now, so that exactly what was previewed is
@@ -80,17 +81,17 @@ function toImportRow(
     outcome,
     columnsTouched:
       buildColumnSet([...cells, ...refused]) |
-      (content.warnings ? rowHasWarningFlag : 0) |
-      (changesOrderControlledFields(content.changes ?? []) ? orderControlledChangeFlag : 0),
+      (content.warnings ? importRowWarningBit : 0) |
+      (hasChangesRequiringPersonnelOrder(content.changes ?? []) ? overwritesOrderManagedValueFlag : 0),
     officialId: official?.id ?? null,
     officialVersion: official?.version ?? null,
     content: encryptImportRow(keys, importId, row, content),
   }
 }
 
-const flagBits = rowHasWarningFlag | orderControlledChangeFlag
+const flagBits = importRowWarningBit | overwritesOrderManagedValueFlag
 
-export type ImportTally = ImportCounts & {warned: number; columnsChanged: ColumnSet; columnsRefused: ColumnSet}
+export type ImportTally = ImportCounts & {warned: number; columnsChanged: ColumnBitmask; columnsRefused: ColumnBitmask}
 
 export const createEmptyImportTally = (): ImportTally => ({
   created: 0,
@@ -105,7 +106,7 @@ export const createEmptyImportTally = (): ImportTally => ({
 export function addToImportTally(tally: ImportTally, drafts: readonly ImportRowTable[]): void {
   for (const {outcome, columnsTouched} of drafts) {
     tally[outcome] += 1
-    if (columnsTouched & rowHasWarningFlag) tally.warned += 1
+    if (columnsTouched & importRowWarningBit) tally.warned += 1
     if (outcome === 'changed') tally.columnsChanged |= columnsTouched & ~flagBits
     if (outcome === 'refused') tally.columnsRefused |= columnsTouched & ~flagBits
   }

@@ -8,18 +8,18 @@ import {buildNamesakeKey, findNamesakeFiles} from '../duplicate/duplicate.store.
 import {loadFormerNationalIds} from '../duplicate/former-file.ts'
 import {buildNamesakeWarning} from '../duplicate/namesake.ts'
 import {loadOfficialDegrees, resolveEducationToStore} from '../entry/education.ts'
-import {loadOfficialsByIdIndex} from '../official/official-batch.store.ts'
+import {loadOfficialsByBlindIndex} from '../official/official-batch.store.ts'
 import {nationalIdIndex, type OfficialRow, recalculateOfficialColumns} from '../official/official-row.ts'
-import {isDepartedStatus, leftService} from '../official/official-status.ts'
+import {isDepartedStatus, leftServiceStatus} from '../official/official-status.ts'
 import {loadOverseers} from '../official/overseer.store.ts'
 import {findUnusualOfficialValues} from '../official/unusual.ts'
 import {type AppliedOrderLine, listAppliedOrderLines} from '../order/list/list.store.ts'
 import {formatOrderNumber} from '../order/order.ts'
 import {findOrderThatSetValue} from '../order/ordered-values.ts'
 import {type PersonnelColumnField, personnelColumnHeading} from '../workbook/columns.ts'
-import type {ParsedOfficialRow, WorkbookReading} from '../workbook/reading.ts'
+import type {OfficialsWorkbookParseResult, ParsedOfficialRow} from '../workbook/reading.ts'
 import type {FieldChange} from './import.ts'
-import type {ImportDirectory} from './import-directory.ts'
+import type {ImportUnitLookup} from './import-directory.ts'
 import type {DoubtfulValueChecker} from './import-doubts.ts'
 import {pickChangedValues} from './import-effect.ts'
 import {buildMissingOfficialRemarks, listMissingOfficialIds} from './import-missing.ts'
@@ -31,7 +31,7 @@ import {
   rejectTakenNationalId,
 } from './import-plan.ts'
 import {createPositionNumberChecker} from './import-posts.ts'
-import {changesOrderControlledFields, listChangedCells, type UnitNames} from './import-row.ts'
+import {hasChangesRequiringPersonnelOrder, listChangedCells, type WorkbookUnitNameLookup} from './import-row.ts'
 import {importValueToPlainText} from './import-value.ts'
 
 /**
@@ -41,7 +41,7 @@ import {importValueToPlainText} from './import-value.ts'
 async function rejectOrderConflicts(
   db: Reader,
   planned: PlannedRow<OfficialRow>[],
-  namesOf: UnitNames,
+  namesOf: WorkbookUnitNameLookup,
   today: string,
 ): Promise<PlannedRow<OfficialRow>[]> {
   const ids = planned.flatMap((row) =>
@@ -76,7 +76,7 @@ async function rejectOrderConflicts(
  * would replace the dated row that the order wrote.
  */
 const isControlledByOrders = (change: FieldChange): boolean =>
-  changesOrderControlledFields([change]) || (change.field === 'positionSince' && change.before !== null)
+  hasChangesRequiringPersonnelOrder([change]) || (change.field === 'positionSince' && change.before !== null)
 
 const affectsRetirement = ({field}: FieldChange): boolean => field === 'birthDate' || field === 'enteredOn'
 const isGuarded = (change: FieldChange): boolean => isControlledByOrders(change) || affectsRetirement(change)
@@ -96,7 +96,7 @@ function buildCellProblems(
   row: number,
   change: FieldChange,
   why: Pick<CellProblem, 'problem' | 'hint'>,
-  namesOf: UnitNames,
+  namesOf: WorkbookUnitNameLookup,
 ) {
   return listChangedCells([change], namesOf).map(({field, after}) => ({
     row,
@@ -134,8 +134,8 @@ export type PlannedImportRow = PlannedRow<OfficialRow> & {nationalIdIndex: strin
 type MatchContext = {
   keys: Pick<Keys, 'index' | 'field'>
   ability: Ability
-  directory: ImportDirectory
-  reading: WorkbookReading
+  directory: ImportUnitLookup
+  reading: OfficialsWorkbookParseResult
   today: Day
   doubts: DoubtfulValueChecker
   onMissing(remarks: ImportRemark[]): unknown
@@ -171,7 +171,7 @@ export async function* planImportRows(db: Reader, matching: MatchContext, lock =
   const formerIds = await loadFormerNationalIds(db, keys)
   for (let from = 0; from < rows.length; from += batchSize) {
     const piece = rows.slice(from, from + batchSize)
-    const stored = await loadOfficialsByIdIndex(db, indexes.slice(from, from + batchSize), lock)
+    const stored = await loadOfficialsByBlindIndex(db, indexes.slice(from, from + batchSize), lock)
     const compared = piece.map((read, at) =>
       planOne(read, stored.get(indexes[from + at] ?? '') ?? null, ability, directory, today),
     )
@@ -188,7 +188,7 @@ function planOne(
   read: ParsedOfficialRow,
   stored: OfficialRow | null,
   ability: Ability,
-  {officeOf}: ImportDirectory,
+  {officeOf}: ImportUnitLookup,
   today: Day,
 ): PlannedRow<OfficialRow> {
   if (stored && !can(ability, 'read', 'Official', stored)) return rejectTakenNationalId(read)
@@ -219,7 +219,7 @@ function namesakeWarnings(db: Reader, ability: Ability, sheets: readonly string[
       planned.flatMap((row) => (row.outcome === 'created' ? row.official : [])),
     )
     for (const row of planned) {
-      if (row.outcome === 'changed' && row.stored.status === leftService && !isDepartedStatus(row.values.status))
+      if (row.outcome === 'changed' && row.stored.status === leftServiceStatus && !isDepartedStatus(row.values.status))
         warn(row, 'status', {key: 'duplicate.namesake.returns'})
       if (row.outcome !== 'created') continue
       const key = buildNamesakeKey(row.official)

@@ -4,7 +4,7 @@ import type {ImportRemark} from '#lib/tables'
 import {officialPath} from '../official/official.ts'
 import {loadVisibleOfficialsById} from '../official/official-records.store.ts'
 import {selectServingOfficialsInUnits} from './import.store.ts'
-import type {ImportDirectory} from './import-directory.ts'
+import type {ImportUnitLookup} from './import-directory.ts'
 import {formatImportedName} from './import-plan.ts'
 
 export const missingOfficialsMessageKey = 'import.missing.title'
@@ -16,7 +16,7 @@ const maxNamed = 100
  */
 export async function listMissingOfficialIds(
   db: Reader,
-  {within, officeOf}: ImportDirectory,
+  {within, officeOf}: ImportUnitLookup,
   {people, unitIds}: {people: ReadonlySet<string>; unitIds: ReadonlySet<string>},
 ): Promise<string[]> {
   const serving = await selectServingOfficialsInUnits(db, [...within])

@@ -28,13 +28,13 @@ import {personnelColumnHeading} from '../workbook/columns.ts'
 import {findUploaderOffice} from '../workbook/office.ts'
 import {parseOfficialSheets, type WorkbookParseOptions} from '../workbook/read-officials.ts'
 import {readOfficialsFile} from '../workbook/read-officials-file.ts'
-import type {WorkbookReading} from '../workbook/reading.ts'
+import type {OfficialsWorkbookParseResult} from '../workbook/reading.ts'
 import {buildNewImportRecord} from './import.actions.ts'
-import {imports, insertImport, insertImportRows} from './import.store.ts'
+import {insertImport, insertImportRows, personnelImports} from './import.store.ts'
 import {type ImportCounts, serializeSheets} from './import.ts'
 import {retryOnDuplicateOfficial} from './import-apply.ts'
 import {createClearedValueCounter} from './import-cleared.ts'
-import {type ImportDirectory, loadImportDirectory} from './import-directory.ts'
+import {type ImportUnitLookup, loadImportDirectory} from './import-directory.ts'
 import {createDoubtfulValueChecker, omitDoubtfulValueAnswers} from './import-doubts.ts'
 import {
   addToImportTally,
@@ -47,7 +47,7 @@ import {type ImportedOfficialChanges, withDeferredOfficialIndexes, writeImportBa
 import {type PlannedImportRow, planImportRows} from './import-match.ts'
 import {buildMissingOfficialsCallout} from './import-missing.ts'
 import {checkImportMoveLimit, orderRequiredRefusal} from './import-moves.ts'
-import {changesOrderControlledFields, listChangedCells} from './import-row.ts'
+import {hasChangesRequiringPersonnelOrder, listChangedCells} from './import-row.ts'
 import {importValueToPlainText} from './import-value.ts'
 import type {ImportRowTable} from './tables.ts'
 
@@ -75,8 +75,8 @@ type ReadContext = Pick<Tx, 'ability' | 'today'> & {db: Reader}
  */
 function createReporter(
   {db, ability, today}: ReadContext,
-  reading: WorkbookReading,
-  {namesOf}: ImportDirectory,
+  reading: OfficialsWorkbookParseResult,
+  {namesOf}: ImportUnitLookup,
   answers: ImportAnswers,
   t: Translate,
 ) {
@@ -185,14 +185,14 @@ const parseWorkbook = async (
   bytes: Uint8Array,
   reading: WorkbookParseOptions,
   {alone}: ImportOptions,
-): Promise<WorkbookReading> =>
+): Promise<OfficialsWorkbookParseResult> =>
   alone ? parseOfficialSheets(await parseSheets(bytes), reading) : readOfficialsFile(bytes, reading)
 
 async function reportDryRun(
   {db, keys, clock}: Deps,
   {ability}: Caller,
-  reading: WorkbookReading,
-  directory: ImportDirectory,
+  reading: OfficialsWorkbookParseResult,
+  directory: ImportUnitLookup,
   {lang = 'th', answers = {}}: ImportOptions,
 ): Promise<ImportReport> {
   const t = translator(lang)
@@ -207,7 +207,7 @@ async function reportDryRun(
     ...reporter.hooks,
   })) {
     reporter.add(planned)
-    rows += planned.filter((row) => row.outcome === 'changed' && changesOrderControlledFields(row.changes)).length
+    rows += planned.filter((row) => row.outcome === 'changed' && hasChangesRequiringPersonnelOrder(row.changes)).length
   }
   const allowed = await readSetting(db, 'imports.movedRows', clock.today())
   if (rows > allowed) reporter.report.warnings.push({problem: t('import.problem.orderNeeded', {rows, allowed})})
@@ -217,8 +217,8 @@ async function reportDryRun(
 async function importParsedWorkbook(
   {keys}: Deps,
   tx: Tx,
-  reading: WorkbookReading,
-  directory: ImportDirectory,
+  reading: OfficialsWorkbookParseResult,
+  directory: ImportUnitLookup,
   {fileName = '', lang = 'th', answers = {}, progress}: ImportOptions,
 ): Promise<ImportReport> {
   const {rows, refused, table} = reading
@@ -262,7 +262,7 @@ async function importParsedWorkbook(
     appliedByName: tx.actor.name,
   } as const
   const {created, changed, unchanged, refused: refusedCount} = tally
-  await imports.change(tx, begun, applied, 'applied', {
+  await personnelImports.change(tx, begun, applied, 'applied', {
     after: {created, changed, unchanged, refused: refusedCount},
   })
   return reporter.finish()

@@ -6,8 +6,8 @@ import type {CellProblem, ImportRemark} from '#lib/tables'
 import {loadUploadedFile, saveImportParseResult} from '#services/imports'
 import type {JobResult, JobRun} from '#services/jobs'
 import {readOfficialsFile} from '../workbook/read-officials-file.ts'
-import type {WorkbookReading} from '../workbook/reading.ts'
-import {deleteImportRows, imports, insertImportRows} from './import.store.ts'
+import type {OfficialsWorkbookParseResult} from '../workbook/reading.ts'
+import {deleteImportRows, insertImportRows, personnelImports} from './import.store.ts'
 import {importPath, serializeSheets} from './import.ts'
 import {createClearedValueCounter} from './import-cleared.ts'
 import {loadImportDirectory} from './import-directory.ts'
@@ -33,7 +33,7 @@ const parsingProgressShare = 0.4
  */
 export async function previewImport(deps: Deps, run: JobRun, importId: string): Promise<JobResult | null> {
   const {caller, progress, signal} = run
-  const row = await imports.one(deps.db, caller.ability, importId)
+  const row = await personnelImports.one(deps.db, caller.ability, importId)
   if (!row?.fileId) throw notFound()
   await deletePreviewRows(deps, run, importId)
   progress(0.05, {key: 'import.doing.reading'})
@@ -89,7 +89,7 @@ async function deletePreviewRows(deps: Deps, {caller}: JobRun, importId: string)
 async function tryParseWorkbook(
   bytes: Uint8Array,
   options: Parameters<typeof readOfficialsFile>[1],
-): Promise<WorkbookReading> {
+): Promise<OfficialsWorkbookParseResult> {
   try {
     return await readOfficialsFile(bytes, options)
   } catch (error) {
@@ -110,7 +110,7 @@ async function finishPreview(
   deps: Deps,
   run: JobRun,
   seen: ImportTable,
-  reading: WorkbookReading,
+  reading: OfficialsWorkbookParseResult,
   tally: ImportTally,
   remarks: ImportRemark[] = [],
 ) {
@@ -118,7 +118,7 @@ async function finishPreview(
   const result: JobResult = {location: importPath(seen.id)}
   await transact(deps, run.caller, async (tx) => {
     const {created, changed, unchanged, refused} = tally
-    const row = await imports.locked(tx, seen.id, null)
+    const row = await personnelImports.locked(tx, seen.id, null)
     if (row.version !== seen.version) throw conflict('import.problem.changedMeanwhile')
     const state = isUnreadable ? 'unreadable' : 'previewed'
     const read = {
@@ -131,7 +131,7 @@ async function finishPreview(
       touched: null,
       readAt: tx.now,
     } as const
-    await imports.change(tx, row, read, state, {after: {created, changed, unchanged, refused}})
+    await personnelImports.change(tx, row, read, state, {after: {created, changed, unchanged, refused}})
     await saveImportParseResult(tx, deps.keys, row.id, reading.table)
     await run.conclude(tx, result)
   })

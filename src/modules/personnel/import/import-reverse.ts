@@ -6,7 +6,7 @@ import {officialsWithAccount} from '#services/accounts'
 import type {JobResult, JobRun} from '#services/jobs'
 import {lockOfficials} from '../official/official-batch.store.ts'
 import {type OfficialRow, pickOfficialValues} from '../official/official-row.ts'
-import {imports, selectConflictingImportRows, selectImportRows} from './import.store.ts'
+import {personnelImports, selectConflictingImportRows, selectImportRows} from './import.store.ts'
 import {type ConflictingImportRow, importPath} from './import.ts'
 import {catchImportConflicts, ImportConflictError} from './import-conflicts.ts'
 import {applyOfficialFieldChanges, pickChangedValues} from './import-effect.ts'
@@ -23,7 +23,7 @@ export const reverseImport = (deps: Deps, run: JobRun, importId: string): Promis
   )
 
 async function reverseRows(deps: Deps, run: JobRun, tx: Tx, importId: string): Promise<JobResult> {
-  const row = await imports.lockForUpdate(tx, importId, 'read', null)
+  const row = await personnelImports.lockForUpdate(tx, importId, 'read', null)
   const {appliedAt} = row
   if (row.state !== 'applied' || appliedAt === null) throw conflict('import.problem.not.reverse')
   const outcomes = ['created', 'changed'] as const
@@ -49,7 +49,7 @@ async function reverseRows(deps: Deps, run: JobRun, tx: Tx, importId: string): P
     }
   }
   const reversed = {state: 'reversed', reversedAt: tx.now, reversedByName: tx.actor.name, touched: null} as const
-  await imports.change(tx, row, reversed, 'reversed', {after: {created: row.created, changed: row.changed}})
+  await personnelImports.change(tx, row, reversed, 'reversed', {after: {created: row.created, changed: row.changed}})
   const result = {location: importPath(importId), said: {key: 'import.said.reversed'}}
   await run.conclude(tx, result)
   return result

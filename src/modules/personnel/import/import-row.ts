@@ -39,19 +39,19 @@ export const decryptImportRow = (
   readJson<ImportRowContent>(unsealBytes(keys.file, encryptionPurpose(importId, row), sealed).toString('utf8'))
 
 /** A set of columns, with one bit for each in the order of the workbook, and one that marks a warning. */
-export type ColumnSet = number
+export type ColumnBitmask = number
 
-const bits = new Map<string, ColumnSet>(
+const bits = new Map<string, ColumnBitmask>(
   personnelWorkbookColumns.flatMap(({field, heading}, at) => [[field, 1 << at] as const, [heading, 1 << at] as const]),
 )
 
-export const rowHasWarningFlag: ColumnSet = 1 << personnelWorkbookColumns.length
+export const importRowWarningBit: ColumnBitmask = 1 << personnelWorkbookColumns.length
 
 /**
  * The flag bit for a row that replaces a value which normally only orders change. Filling in an empty field does not
  * count.
  */
-export const orderControlledChangeFlag: ColumnSet = 1 << (personnelWorkbookColumns.length + 1)
+export const overwritesOrderManagedValueFlag: ColumnBitmask = 1 << (personnelWorkbookColumns.length + 1)
 
 const changedByOrders = new Set<string>([
   'positionNumber',
@@ -64,28 +64,28 @@ const changedByOrders = new Set<string>([
 ])
 
 /** Whether these changes replace something that otherwise only orders change: post, pay or status. */
-export const changesOrderControlledFields = (changes: readonly FieldChange[]): boolean =>
+export const hasChangesRequiringPersonnelOrder = (changes: readonly FieldChange[]): boolean =>
   changes.some(({field, before}) => before !== null && changedByOrders.has(field))
 
 /** Returns the bit of a workbook column, given its field name or heading, or 0 for an unknown name. */
-export const findColumnBit = (name: string): ColumnSet => bits.get(name) ?? 0
+export const findColumnBit = (name: string): ColumnBitmask => bits.get(name) ?? 0
 
-export const buildColumnSet = (names: Iterable<string>): ColumnSet => {
+export const buildColumnSet = (names: Iterable<string>): ColumnBitmask => {
   let set = 0
   for (const name of names) set |= findColumnBit(name)
   return set
 }
 
-export const listColumnsInSet = (set: ColumnSet) =>
+export const listWorkbookColumnsInBitmask = (set: ColumnBitmask) =>
   personnelWorkbookColumns.filter((_column, at) => (set & (1 << at)) !== 0)
 
 /** Looks up a unit's office name and group name, as written in a workbook. */
-export type UnitNames = (unitId: string) => {office: string; group: string | null} | undefined
+export type WorkbookUnitNameLookup = (unitId: string) => {office: string; group: string | null} | undefined
 
 type CellChange = {field: PersonnelColumnField; before: ImportValue; after: ImportValue}
 
 /** Converts field changes to changes of workbook cells. A unit spans two columns: office and group. */
-export function listChangedCells(changes: readonly FieldChange[], namesOf: UnitNames): CellChange[] {
+export function listChangedCells(changes: readonly FieldChange[], namesOf: WorkbookUnitNameLookup): CellChange[] {
   return changes.flatMap(({field, before, after}): CellChange[] => {
     if (field !== 'unitId') return [{field, before, after}]
     const old = namesOf(String(before))

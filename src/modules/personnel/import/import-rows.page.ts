@@ -8,14 +8,14 @@ import {personnelColumnHeading, personnelWorkbookColumns} from '../workbook/colu
 import {type ImportRowQuery, selectImportRows} from './import.store.ts'
 import {type ImportOutcome, type ImportState, importOutcomes, importPath, parseImportSheetNames} from './import.ts'
 import {
-  type ColumnSet,
+  type ColumnBitmask,
   decryptImportRow,
   findColumnBit,
   type ImportRowContent,
+  importRowWarningBit,
   listChangedCells,
-  listColumnsInSet,
-  rowHasWarningFlag,
-  type UnitNames,
+  listWorkbookColumnsInBitmask,
+  type WorkbookUnitNameLookup,
 } from './import-row.ts'
 import {formatImportValue} from './import-value.ts'
 import type {ImportRowTable, ImportTable} from './tables.ts'
@@ -41,14 +41,14 @@ const pageSize = 50
 export async function loadImportPreviewRows({db, keys}: RowDeps, row: ImportTable, query: Query): Promise<RowsRead> {
   const {id} = row
   const filter = readFilter(row, query)
-  const touched = filter.view === 'warned' ? rowHasWarningFlag : columnsOf(filter)
+  const touched = filter.view === 'warned' ? importRowWarningBit : columnsOf(filter)
   const found = await loadTabRows(db, id, filter, {touched, after: filter.after, limit: pageSize + 1})
   const rows = found.slice(0, pageSize).map((row) => decryptRow(keys, row))
   return {filter, rows, more: found.length > pageSize}
 }
 
 /** Only the tabs of changed and of refused rows can be filtered by column. */
-const columnsOf = ({view, column}: RowFilter): ColumnSet =>
+const columnsOf = ({view, column}: RowFilter): ColumnBitmask =>
   view === 'changed' || view === 'refused' ? findColumnBit(column) : 0
 
 /**
@@ -120,7 +120,7 @@ export async function listRejectedImportRows({db, keys}: RowDeps, {id}: Pick<Imp
 export function importRowsPage(
   row: ImportTable,
   {filter, rows, more}: RowsRead,
-  shown: {namesOf: UnitNames; lang: Lang},
+  shown: {namesOf: WorkbookUnitNameLookup; lang: Lang},
 ) {
   const t = translator(shown.lang)
   const {view, column, after} = filter
@@ -172,7 +172,7 @@ const searchOf = (id: string, {sought}: RowFilter) => ({action: importPath(id), 
 /** Offers only the columns in which something changes or is refused. */
 function filtersOf(row: ImportTable, {view, column}: RowFilter, t: Translate) {
   if (view !== 'changed' && view !== 'refused') return null
-  const options = listColumnsInSet(view === 'changed' ? row.columnsChanged : row.columnsRefused)
+  const options = listWorkbookColumnsInBitmask(view === 'changed' ? row.columnsChanged : row.columnsRefused)
   if (options.length < 2) return null
   const field = {
     name: 'column',
@@ -206,7 +206,7 @@ const outcomeBadge = (outcome: ImportOutcome, t: Translate) => ({
 
 type Row = Pick<ImportRowTable, 'sheetRow' | 'outcome' | 'officialId'>
 
-type DisplayContext = {state: ImportState; sheets: readonly string[]; namesOf: UnitNames; lang: Lang}
+type DisplayContext = {state: ImportState; sheets: readonly string[]; namesOf: WorkbookUnitNameLookup; lang: Lang}
 
 /**
  * Builds the view model of one preview row. The national ID is always masked, and a new official gets a link only after
@@ -248,7 +248,7 @@ function rowModel(
 }
 
 /** Lists a new official's position and unit for the row's summary line. */
-function factsOf({official}: ImportRowContent, namesOf: UnitNames): string[] {
+function factsOf({official}: ImportRowContent, namesOf: WorkbookUnitNameLookup): string[] {
   if (!official) return []
   const unit = namesOf(official.unitId)
   return [official.positionTitle, official.positionLevel, unit?.group, unit?.office].filter(

@@ -1,9 +1,9 @@
 import {type Caller, canSome, type Deps, type Reader, type Tx} from '#core'
-import {conflict, forbidden, type Keys, seal, unseal} from '#lib'
+import {conflict, decryptFieldText, encryptFieldText, forbidden, type Keys} from '#lib'
 import {calculateUploadExpiry, deleteUploadedFile, type ImportHandler} from '#services/imports'
 import {isJobActive, loadJobProgress, scheduleJob} from '#services/jobs'
 import {findUploaderOffice, listHrManagedUnitIds} from '../workbook/office.ts'
-import {deleteImportRows, imports, insertImport} from './import.store.ts'
+import {deleteImportRows, insertImport, personnelImports} from './import.store.ts'
 import {type ImportAction, importJobs, importPath, importsPath, isImportActionAllowed} from './import.ts'
 import {checkImportMoveLimit, orderRequiredRefusal} from './import-moves.ts'
 import type {ImportTable} from './tables.ts'
@@ -12,7 +12,7 @@ const encryptionPurpose = 'import.file_name'
 /** Decrypts the file name of an import. Returns a dash if the encryption key is lost. */
 export function decryptImportFileName(keys: Pick<Keys, 'field'>, {fileName}: Pick<ImportTable, 'fileName'>): string {
   try {
-    return unseal(keys, encryptionPurpose, fileName)
+    return decryptFieldText(keys, encryptionPurpose, fileName)
   } catch {
     return '–'
   }
@@ -26,7 +26,7 @@ export async function buildNewImportRecord(
 ): Promise<ImportTable> {
   return {
     id,
-    fileName: seal(keys, encryptionPurpose, fileName),
+    fileName: encryptFieldText(keys, encryptionPurpose, fileName),
     fileId,
     accountId: tx.actor.accountId,
     accountName: tx.actor.name,
@@ -80,7 +80,7 @@ export async function createPersonnelImportHandler({db, keys}: Deps, {actor, abi
       if (again) return {location: await scheduleImportJob(tx, {id, version: null}, 'preview')}
       const row = await buildNewImportRecord(tx, keys, {id, fileName, fileId: id})
       await insertImport(tx.db, {...row, jobId: await enqueueJob(tx, 'preview', id)})
-      imports.tell(tx, row, 'uploaded')
+      personnelImports.tell(tx, row, 'uploaded')
       return {location: importPath(id), flash: {key: 'import.said.uploaded'}}
     },
   }
@@ -96,7 +96,7 @@ type VersionedId = {id: string; version: number | null}
  * status does not allow the action.
  */
 async function lockImportForAction(tx: Tx, {id, version}: VersionedId, verb: ImportAction): Promise<ImportTable> {
-  const row = await imports.lockForUpdate(tx, id, verb, null)
+  const row = await personnelImports.lockForUpdate(tx, id, verb, null)
   const job = row.jobId ? await loadJobProgress(tx.db, row.jobId) : null
   if (isJobActive(job)) throw conflict('import.problem.underWay')
   if (version !== null && row.version !== version) throw conflict('import.problem.changedMeanwhile')
@@ -119,7 +119,7 @@ export async function scheduleImportJob(tx: Tx, seen: VersionedId, verb: keyof t
   if (tooMany) throw orderRequiredRefusal(tooMany)
   const jobId = await enqueueJob(tx, verb, row.id)
   const changes = {jobId, touched: null, ...(verb === 'preview' && {state: 'reading' as const})}
-  await imports.change(tx, row, changes, eventNames[verb])
+  await personnelImports.change(tx, row, changes, eventNames[verb])
   return importPath(row.id)
 }
 
@@ -134,5 +134,5 @@ export async function removeImport(tx: Tx, seen: VersionedId): Promise<string> {
 export async function deleteImportWithFile(tx: Tx, row: ImportTable, verb: 'removed' | 'forgotten'): Promise<void> {
   while ((await deleteImportRows(tx.db, row.id, batchSize)) > 0);
   if (row.fileId) await deleteUploadedFile(tx, row.fileId)
-  await imports.remove(tx, row, verb)
+  await personnelImports.remove(tx, row, verb)
 }

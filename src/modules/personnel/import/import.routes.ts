@@ -31,7 +31,7 @@ import {readWorkbookRowCells} from '../workbook/cells-of-rows.ts'
 import {personnelColumnHeading, personnelWorkbookColumns} from '../workbook/columns.ts'
 import {decryptImportFileName, removeImport, scheduleImportJob} from './import.actions.ts'
 import {type ConflictingRowView, importPage, importStatusBadge, parseImportWarnings} from './import.page.ts'
-import {imports, listVisibleImports} from './import.store.ts'
+import {listVisibleImports, personnelImports} from './import.store.ts'
 import {importPath, importsPath, isImportActionAllowed, parseImportSheetNames} from './import.ts'
 import {loadImportDirectory} from './import-directory.ts'
 import {buildExamplePersonnelWorkbook} from './import-example.ts'
@@ -184,7 +184,7 @@ async function listImports(ctx: Ctx, deps: Deps, shown: ShownForm) {
 }
 
 async function load(ctx: Ctx, deps: Deps): Promise<ImportTable> {
-  return orNotFound(await imports.one(deps.db, ctx.state.caller.ability, String(ctx.params.id)))
+  return orNotFound(await personnelImports.one(deps.db, ctx.state.caller.ability, String(ctx.params.id)))
 }
 
 async function loadImport(ctx: Ctx, deps: Deps) {
@@ -237,7 +237,7 @@ async function sendRefused(ctx: Ctx, deps: Deps): Promise<void> {
     rows,
   })
   await recordReadAccess(deps, ctx.state.caller, async (tx) =>
-    imports.tell(tx, row, 'downloaded', {after: {refused: refused.length}}),
+    personnelImports.tell(tx, row, 'downloaded', {after: {refused: refused.length}}),
   )
   const name = `${translatorFor(ctx)('import.page.refusedName')} ${decryptImportFileName(deps.keys, row).replace(/\.[^.]*$/, '')}`
   sendWorkbook(ctx, name, await buildRejectedRowsWorkbook(table, refused, ctx.state.lang))

@@ -1,12 +1,12 @@
 // The queries for imports and their rows.
 import {sql} from 'kysely'
 import {type Ability, entity, insertMany, type Reader, readInBatches, type Writer} from '#core'
-import {leftService} from '../official/official-status.ts'
+import {leftServiceStatus} from '../official/official-status.ts'
 import {type ConflictingImportRow, type ImportOutcome, importPath} from './import.ts'
-import {type ColumnSet, orderControlledChangeFlag} from './import-row.ts'
+import {type ColumnBitmask, overwritesOrderManagedValueFlag} from './import-row.ts'
 import type {ImportRowTable, ImportTable} from './tables.ts'
 
-export const imports = entity('import', {
+export const personnelImports = entity('import', {
   subject: 'Import',
   event: 'personnel.import',
   own: ['version'],
@@ -25,7 +25,7 @@ export const listVisibleImports = (
   before: string | null,
   limit: number,
 ): Promise<ImportTable[]> =>
-  imports
+  personnelImports
     .all(db, ability)
     .$if(before !== null, (query) => query.where('id', '<', before ?? ''))
     .orderBy('id', 'desc')
@@ -58,7 +58,7 @@ export async function deleteImportRows(db: Writer, importId: string, atOnce: num
 export type ImportRowQuery = {
   outcomes: readonly ImportOutcome[]
   /** Only rows concerning one of these columns; 0 for all rows. */
-  touched: ColumnSet
+  touched: ColumnBitmask
   /** Only rows after this row number of the sheet. */
   after: number
   limit: number
@@ -88,7 +88,7 @@ export async function countOrderControlledChangeRows(db: Reader, importId: strin
     .select(({fn}) => fn.countAll<number>().as('rows'))
     .where('importId', '=', importId)
     .where('outcome', '=', 'changed')
-    .where(sql<boolean>`(columns_touched & ${sql.lit(orderControlledChangeFlag)}) <> 0`)
+    .where(sql<boolean>`(columns_touched & ${sql.lit(overwritesOrderManagedValueFlag)}) <> 0`)
     .executeTakeFirstOrThrow()
   return Number(rows)
 }
@@ -124,6 +124,6 @@ export function selectServingOfficialsInUnits(db: Reader, unitIds: string[]) {
   const serving = db
     .selectFrom('official')
     .select(['id', 'unitId', 'nationalIdIndex'])
-    .where('status', '<>', leftService)
+    .where('status', '<>', leftServiceStatus)
   return readInBatches(unitIds, (batch) => serving.where('unitId', 'in', batch))
 }

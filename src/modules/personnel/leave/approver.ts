@@ -6,24 +6,24 @@ import {listOfficeHoldersFromRegister} from '../office-holders.store.ts'
 import type {DirectoryUnit, UnitDirectory} from '../unit/unit-directory.ts'
 import {countUnbrokenLeaveDays, type LeaveRequest} from './balance.ts'
 import type {LawDeps, LeaveLaw} from './law.ts'
-import {isIllness, type LeaveApprover, type LeaveKind} from './leave.ts'
-import type {LeavePerson} from './person.ts'
+import {isMedicalLeaveKind, type LeaveApprover, type LeaveKind} from './leave.ts'
+import type {OfficialLeaveProfile} from './person.ts'
 import {findLeaveApprovingUnit} from './waiting.ts'
 
 /** The leave types that the head of an office approves regardless of their length. */
 const kindsApprovedByHead: readonly LeaveKind[] = ['vacation', 'maternity', 'paternity', 'call-up']
 
 function findApproverByLimits(
-  person: LeavePerson,
+  person: OfficialLeaveProfile,
   request: LeaveRequest,
   directory: UnitDirectory,
   law: LeaveLaw,
 ): LeaveApprover {
   const {kind, fromDay} = request
-  if (!isIllness(kind) && kind !== 'personal') return kindsApprovedByHead.includes(kind) ? 'head' : 'governor'
+  if (!isMedicalLeaveKind(kind) && kind !== 'personal') return kindsApprovedByHead.includes(kind) ? 'head' : 'governor'
   const days = countUnbrokenLeaveDays(person, request, law)
   const isWithin = (who: string) =>
-    days <= law.number('approver', `${who}${isIllness(kind) ? 'Sick' : 'Personal'}Days`, fromDay)
+    days <= law.number('approver', `${who}${isMedicalLeaveKind(kind) ? 'Sick' : 'Personal'}Days`, fromDay)
   if (!isWithin('governor')) return 'department'
   if (!isWithin('head')) return 'governor'
   const office = directory.get(directory.get(person.unitId)?.officeId ?? '')
@@ -41,7 +41,7 @@ type ApproverContext = {db: Reader; actor: Actor; directory: UnitDirectory; law:
  * governor.
  */
 export async function determineLeaveApprover(
-  person: LeavePerson,
+  person: OfficialLeaveProfile,
   request: LeaveRequest,
   around: ApproverContext,
 ): Promise<LeaveApprover> {

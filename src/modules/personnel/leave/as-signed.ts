@@ -2,7 +2,7 @@
 // is decided.
 
 import type {Deps, Reader} from '#core'
-import {type AcceptedBy, frozenJsonReader} from '#lib'
+import {type AssertSchemaAccepts, createImmutableJsonReader} from '#lib'
 import {
   buildSignatureBlockLines,
   findSignerTitleLines,
@@ -13,11 +13,11 @@ import {
 import {bangkokDay, type Calendar, type Day, fiscalYearOf, formatDay, formatNumber, isSameName} from '#thai'
 import {loadUnitDirectoryOnDate} from '../unit/unit-directory.ts'
 import {findUnitHeadOffice, loadLeaveApproverTitle} from './approver.ts'
-import {calculateVacationEntitlement, isLeaveUsageKnown, sumLeaveDaysOnForms, toLeaveLimitKind} from './balance.ts'
+import {calculateVacationEntitlement, isLeaveUsageKnown, sumDaysOfLeaveRequests, toLeaveLimitKind} from './balance.ts'
 import {countLeaveDays, firstHalfDayIndex, type Leave, withLeaveInterruptions} from './days.ts'
 import {type LawDeps, type LeaveLaw, loadLeaveLaw} from './law.ts'
-import {fiscalPeriod} from './leave.ts'
-import {filterPersonLeave, findUnitAtLeaveDecision, type LeavePerson} from './person.ts'
+import {getFiscalYearDateRange} from './leave.ts'
+import {filterPersonLeave, findUnitAtLeaveDecision, type OfficialLeaveProfile} from './person.ts'
 import {signedLeaveFormSchema} from './signed-leave-form.schema.ts'
 import type {LeaveTable} from './tables.ts'
 import {findLeaveApprovingUnit} from './waiting.ts'
@@ -30,7 +30,7 @@ export const formatLeaveFormDate = (day: Day) => formatDay(day, 'th', 'long')
 const formatPrintedSpan = (leave: Leave, calendar: Calendar) =>
   `ตั้งแต่วันที่ ${formatLeaveFormDate(leave.fromDay)}${leave.startsAtNoon ? ' (ครึ่งวันบ่าย)' : ''} ถึงวันที่ ${formatLeaveFormDate(leave.toDay)}${leave.endsAtNoon ? ' (ครึ่งวันเช้า)' : ''} มีกำหนด ${formatNumber(countLeaveDays(leave, calendar))} วัน`
 
-function statisticsOf(person: LeavePerson, form: Form, law: LeaveLaw) {
+function statisticsOf(person: OfficialLeaveProfile, form: Form, law: LeaveLaw) {
   const year = fiscalYearOf(form.fromDay)
   const own = toLeaveLimitKind(form.kind)
   const known = person.leaves.filter(
@@ -47,14 +47,14 @@ function statisticsOf(person: LeavePerson, form: Form, law: LeaveLaw) {
     last: last ? formatPrintedSpan(last, law.calendar) : null,
     rows: kinds.map((kind) => ({
       kind,
-      was: sumLeaveDaysOnForms(earlier, kind, year, law),
+      was: sumDaysOfLeaveRequests(earlier, kind, year, law),
       isRecorded: kind === own || isLeaveUsageKnown(person, kind, year, law),
     })),
   }
 }
 
 /** Finds the person who decided on the approver's behalf or, for a pending request, currently acts for the approver. */
-async function actingSigner(deps: FormDeps, person: LeavePerson, {approver, decidedOn, decidedByName}: Form) {
+async function actingSigner(deps: FormDeps, person: OfficialLeaveProfile, {approver, decidedOn, decidedByName}: Form) {
   const directory = await loadUnitDirectoryOnDate(deps.db)
   const unit = directory.get(
     findLeaveApprovingUnit({approver, unitId: findUnitAtLeaveDecision(person, decidedOn)}, directory) ?? '',
@@ -85,7 +85,7 @@ async function deciderPost(deps: FormDeps, unitId: string, {approver, decidedOn:
   })
 }
 
-async function buildFormContent(deps: FormDeps, person: LeavePerson, form: Form) {
+async function buildFormContent(deps: FormDeps, person: OfficialLeaveProfile, form: Form) {
   const law = await loadLeaveLaw(deps, deps.db)
   const unitId = findUnitAtLeaveDecision(person, form.decidedOn)
   const acting = await actingSigner(deps, person, form)
@@ -97,14 +97,17 @@ async function buildFormContent(deps: FormDeps, person: LeavePerson, form: Form)
     /** The position of the person who decided. Missing in snapshots stored by earlier releases. */
     deciderPost: acting ? [] : await deciderPost(deps, unitId, form),
     span: formatPrintedSpan(form, law.calendar),
-    days: countLeaveDays(form, law.calendar, fiscalPeriod(fiscalYearOf(form.fromDay))),
+    days: countLeaveDays(form, law.calendar, getFiscalYearDateRange(fiscalYearOf(form.fromDay))),
   }
 }
 
 type ReadSignedLeaveForm = (
   json: string,
-) => AcceptedBy<typeof signedLeaveFormSchema, Awaited<ReturnType<typeof buildFormContent>>>
-export const readSignedLeaveForm = frozenJsonReader('signed leave form', signedLeaveFormSchema) as ReadSignedLeaveForm
+) => AssertSchemaAccepts<typeof signedLeaveFormSchema, Awaited<ReturnType<typeof buildFormContent>>>
+export const readSignedLeaveForm = createImmutableJsonReader(
+  'signed leave form',
+  signedLeaveFormSchema,
+) as ReadSignedLeaveForm
 
 /**
  * Builds the JSON snapshot for the column `asSigned`. When correcting the leave `before`, keeps its statistics if the
@@ -112,7 +115,7 @@ export const readSignedLeaveForm = frozenJsonReader('signed leave form', signedL
  */
 export async function snapshotLeaveForm(
   deps: FormDeps,
-  person: LeavePerson,
+  person: OfficialLeaveProfile,
   form: Form,
   before?: LeaveTable,
 ): Promise<string> {
@@ -125,7 +128,7 @@ export async function snapshotLeaveForm(
 
 export async function loadLeaveFormContent(
   deps: FormDeps,
-  person: LeavePerson,
+  person: OfficialLeaveProfile,
   row: LeaveTable,
 ): ReturnType<typeof buildFormContent> {
   if (row.asSigned) return readSignedLeaveForm(row.asSigned)

@@ -16,17 +16,17 @@ import {
 } from './days.ts'
 import {halfDaysToDays} from './half-year.store.ts'
 import type {LeaveLaw} from './law.ts'
-import {findFiscalHalfYear, fiscalPeriod, isIllness, type LeaveKind} from './leave.ts'
+import {findFiscalHalfYear, getFiscalYearDateRange, isMedicalLeaveKind, type LeaveKind} from './leave.ts'
 import {
-  countLeaveDaysOnlyInAgencyTotals,
-  countVacationOnlyInAgencyTotals,
+  countLeaveDaysWithoutForms,
+  countVacationDaysWithoutForms,
   filterPersonLeave,
   findHalfYearTotal,
   findLastServiceBreak,
   isLeaveYearFullyRecorded,
   isVacationFullyRecorded,
-  type LeavePerson,
   listLeaveInFiscalYear,
+  type OfficialLeaveProfile,
   servedElsewhereDuring,
 } from './person.ts'
 import type {LeaveTable} from './tables.ts'
@@ -47,16 +47,16 @@ export const toLeaveLimitKind = (kind: LeaveKind): LeaveKind => (kind === 'long-
 
 export const isSickOrPersonalLeave = (kind: LeaveKind) => kind === 'sick' || kind === 'personal'
 
-const isEmployee = ({personnelType}: LeavePerson) => personnelType === 'พนักงานราชการ'
+const isEmployee = ({personnelType}: OfficialLeaveProfile) => personnelType === 'พนักงานราชการ'
 
-export function sumLeaveDaysOnForms(
-  {leaves}: LeavePerson,
+export function sumDaysOfLeaveRequests(
+  {leaves}: OfficialLeaveProfile,
   kind: LeaveKind,
   year: number,
   {calendar}: LeaveLaw,
 ): number {
   const alike = leaves.filter((leave) => toLeaveLimitKind(leave.kind) === toLeaveLimitKind(kind))
-  return sumLeaveDays(alike, calendar, fiscalPeriod(year))
+  return sumLeaveDays(alike, calendar, getFiscalYearDateRange(year))
 }
 
 /**
@@ -64,16 +64,26 @@ export function sumLeaveDaysOnForms(
  * Mukda does not prove zero days, because the forms may exist only on paper. Zero is assumed only if the agency has
  * declared that year's leave records complete.
  */
-export const isLeaveUsageKnown = (person: LeavePerson, kind: LeaveKind, year: number, {calendar}: LeaveLaw): boolean =>
+export const isLeaveUsageKnown = (
+  person: OfficialLeaveProfile,
+  kind: LeaveKind,
+  year: number,
+  {calendar}: LeaveLaw,
+): boolean =>
   listLeaveInFiscalYear(person, year).some((leave) => toLeaveLimitKind(leave.kind) === kind) ||
   (kind === 'vacation'
     ? isVacationFullyRecorded(person, year)
     : isLeaveYearFullyRecorded(person, year) &&
-      (!isSickOrPersonalLeave(kind) || countLeaveDaysOnlyInAgencyTotals(person, year, calendar) === 0))
+      (!isSickOrPersonalLeave(kind) || countLeaveDaysWithoutForms(person, year, calendar) === 0))
 
-export const countLeaveDaysUsed = (person: LeavePerson, kind: LeaveKind, year: number, law: LeaveLaw): number =>
-  sumLeaveDaysOnForms(person, kind, year, law) +
-  (kind === 'vacation' ? countVacationOnlyInAgencyTotals(person, year, law.calendar) : 0)
+export const countLeaveDaysUsed = (
+  person: OfficialLeaveProfile,
+  kind: LeaveKind,
+  year: number,
+  law: LeaveLaw,
+): number =>
+  sumDaysOfLeaveRequests(person, kind, year, law) +
+  (kind === 'vacation' ? countVacationDaysWithoutForms(person, year, law.calendar) : 0)
 
 type Bounds = {min: number; max: number}
 
@@ -82,11 +92,11 @@ type Bounds = {min: number; max: number}
  * if the records give only a range from `min` to `max`.
  */
 export function calculateVacationEntitlement(
-  person: LeavePerson,
+  person: OfficialLeaveProfile,
   year: number,
   law: LeaveLaw,
 ): Bounds & {fresh: number; carried: number | null} {
-  const {from, to} = fiscalPeriod(year)
+  const {from, to} = getFiscalYearDateRange(year)
   const rule = isEmployee(person) ? 'employeeVacation' : 'vacation'
   const number = (name: string) => law.number(rule, name, from)
   const hasServed = (years: string) => addYears(person.servingSince, number(years)) <= from
@@ -110,14 +120,16 @@ export function calculateVacationEntitlement(
  * unless the recorded forms leave fewer days.
  */
 export function calculateYearEndVacationLeft(
-  person: LeavePerson,
+  person: OfficialLeaveProfile,
   year: number,
   law: LeaveLaw,
 ): Bounds & {sent: number | null} {
-  const sent = halfDaysToDays(findHalfYearTotal(person, findFiscalHalfYear(fiscalPeriod(year).to))?.vacationLeftHalves)
+  const sent = halfDaysToDays(
+    findHalfYearTotal(person, findFiscalHalfYear(getFiscalYearDateRange(year).to))?.vacationLeftHalves,
+  )
   const used = countLeaveDaysUsed(person, 'vacation', year, law)
   if (sent !== null && used === 0) return {sent, min: sent, max: sent}
-  const isKnown = servedElsewhereDuring(person, fiscalPeriod(year))
+  const isKnown = servedElsewhereDuring(person, getFiscalYearDateRange(year))
     ? isVacationFullyRecorded(person, year)
     : isLeaveUsageKnown(person, 'vacation', year, law)
   if (sent === null && !isKnown) return {sent, min: 0, max: Infinity}
@@ -131,14 +143,19 @@ export function calculateYearEndVacationLeft(
  * Calculates a fiscal year's balance of vacation, or of paid sick or personal leave. `isWhole` is false if an unknown
  * number of carried-over days may be added.
  */
-export function calculateLeaveBalance(person: LeavePerson, kind: LimitedLeaveKind, year: number, law: LeaveLaw) {
+export function calculateLeaveBalance(
+  person: OfficialLeaveProfile,
+  kind: LimitedLeaveKind,
+  year: number,
+  law: LeaveLaw,
+) {
   const used = countLeaveDaysUsed(person, kind, year, law)
   const balance = (days: number, isWhole = true) => ({days, used, left: Math.max(0, days - used), isWhole})
   if (kind === 'vacation') {
     const {fresh, carried, min} = calculateVacationEntitlement(person, year, law)
     return balance(fresh + min, carried !== null)
   }
-  const {from} = fiscalPeriod(year)
+  const {from} = getFiscalYearDateRange(year)
   if (isEmployee(person)) return balance(law.number('employeePaid', `${kind}Days`, from))
   const isYearOfEntry = kind === 'personal' && fiscalYearOf(person.enteredOn) === year
   return balance(law.number(kind, isYearOfEntry ? 'entryYearDays' : `${kind}Days`, from))
@@ -148,12 +165,14 @@ export function calculateLeaveBalance(person: LeavePerson, kind: LimitedLeaveKin
  * Returns `leave` with all adjoining leave of the same type, so that a limit cannot be avoided by splitting a long
  * leave.
  */
-function findAdjoiningLeave({leaves}: LeavePerson, leave: Leave, {calendar}: LeaveLaw): Leave[] {
-  const alike = leaves.filter(({kind}) => kind === leave.kind || (isIllness(kind) && isIllness(leave.kind)))
+function findAdjoiningLeave({leaves}: OfficialLeaveProfile, leave: Leave, {calendar}: LeaveLaw): Leave[] {
+  const alike = leaves.filter(
+    ({kind}) => kind === leave.kind || (isMedicalLeaveKind(kind) && isMedicalLeaveKind(leave.kind)),
+  )
   return groupAdjoiningLeave<Leave>([...alike, leave], calendar).find((each) => each.includes(leave)) ?? []
 }
 
-export function countUnbrokenLeaveDays(person: LeavePerson, leave: Leave, law: LeaveLaw): number {
+export function countUnbrokenLeaveDays(person: OfficialLeaveProfile, leave: Leave, law: LeaveLaw): number {
   const run = findAdjoiningLeave(person, leave, law)
   return run.length > 1
     ? (Math.max(...run.map(lastHalfDayIndex)) - Math.min(...run.map(firstHalfDayIndex)) + 1) / 2
@@ -163,7 +182,7 @@ export function countUnbrokenLeaveDays(person: LeavePerson, leave: Leave, law: L
 /**
  * Lists the leave that shares a limit with the request, including the request. All forms for one birth share one limit.
  */
-function listLeaveSharingLimit(person: LeavePerson, request: LeaveRequest, law: LeaveLaw): Leave[] {
+function listLeaveSharingLimit(person: OfficialLeaveProfile, request: LeaveRequest, law: LeaveLaw): Leave[] {
   if (request.kind === 'child-care') return findAdjoiningLeave(person, request, law)
   return ['paternity', 'maternity'].includes(request.kind)
     ? [...filterLeaveForSameBirth(person.leaves, request), request]
@@ -175,7 +194,7 @@ function listLeaveSharingLimit(person: LeavePerson, request: LeaveRequest, law: 
  * before this request. The yearly limits are those of the request's start date.
  */
 export function buildLeaveRequestFacts(
-  person: LeavePerson,
+  person: OfficialLeaveProfile,
   leave: LeaveRequest,
   law: LeaveLaw,
   earlier = person,
@@ -187,7 +206,8 @@ export function buildLeaveRequestFacts(
   const vacation = calculateLeaveBalance(person, 'vacation', year, law)
   const days = sumLeaveDays(listLeaveSharingLimit(earlier, request, law), law.calendar)
   const daysInYear =
-    sumLeaveDaysOnForms(earlier, kind, year, law) + countLeaveDays(request, law.calendar, fiscalPeriod(year))
+    sumDaysOfLeaveRequests(earlier, kind, year, law) +
+    countLeaveDays(request, law.calendar, getFiscalYearDateRange(year))
   const limit = toLeaveLimitKind(kind)
   // An agency may report total leave days without entering the individual forms. Those extra days may have used up the
   // balance that the entered forms leave.
@@ -195,7 +215,7 @@ export function buildLeaveRequestFacts(
     isSickOrPersonalLeave(limit) || limit === 'vacation'
       ? calculateLeaveBalance(person, limit, year, law).days - daysInYear
       : -1
-  const withoutForms = limit === 'vacation' ? countVacationOnlyInAgencyTotals : countLeaveDaysOnlyInAgencyTotals
+  const withoutForms = limit === 'vacation' ? countVacationDaysWithoutForms : countLeaveDaysWithoutForms
   const isUncertain = spare >= 0 && withoutForms(person, year, law.calendar) > spare
   return {
     ...{kind, fromDay, toDay, askedOn, personnelType: person.personnelType, servingSince: person.servingSince},
@@ -216,7 +236,7 @@ export function buildLeaveRequestFacts(
  * Builds the rule facts for a stored leave. All leave that starts earlier counts before it, regardless of when it was
  * recorded.
  */
-export function buildStoredLeaveFacts(person: LeavePerson, leave: LeaveTable, law: LeaveLaw): Facts {
+export function buildStoredLeaveFacts(person: OfficialLeaveProfile, leave: LeaveTable, law: LeaveLaw): Facts {
   const earlier = filterPersonLeave(person, (other) => firstHalfDayIndex(other) < firstHalfDayIndex(leave))
   // If the official left the service and returned after this leave, use the start date of the earlier period of
   // service, in which the leave was taken.
@@ -235,7 +255,7 @@ export function buildStoredLeaveFacts(person: LeavePerson, leave: LeaveTable, la
  * Returns the first unpaid date of a leave, or null. Covers only the leave types whose pay does not depend on a yearly
  * total.
  */
-export function findFirstUnpaidDate(person: LeavePerson, request: LeaveRequest, law: LeaveLaw): Day | null {
+export function findFirstUnpaidDate(person: OfficialLeaveProfile, request: LeaveRequest, law: LeaveLaw): Day | null {
   const {kind, fromDay, toDay, birthOn} = request
   const within = (day: Day) => (day > toDay ? null : day < fromDay ? fromDay : day)
   if (kind === 'child-care') return fromDay

@@ -15,8 +15,8 @@ import {countLeaveDays, type Leave, type LeaveSpan, splitLeaveAtInterruptions, w
 import {listLeaveApprovalWarnings, listUnpaidLeaveWarnings} from './effects.ts'
 import {loadLeaveLaw} from './law.ts'
 import {validateLeaveRequest} from './leave.actions.ts'
-import {fiscalPeriod} from './leave.ts'
-import {countLeaveDaysOnlyInAgencyTotals, type LeavePerson} from './person.ts'
+import {getFiscalYearDateRange} from './leave.ts'
+import {countLeaveDaysWithoutForms, type OfficialLeaveProfile} from './person.ts'
 
 export function formatLeaveSpan(
   {fromDay, toDay, startsAtNoon, endsAtNoon}: LeaveSpan,
@@ -41,7 +41,7 @@ export const formatLeavePeriods = (leave: Leave, lang: Lang, t: Translate): stri
 export async function buildLeavePreview(
   deps: Deps,
   caller: Caller,
-  person: LeavePerson,
+  person: OfficialLeaveProfile,
   request: LeaveRequest,
   lang: Lang,
   t: Translate,
@@ -60,10 +60,10 @@ export async function buildLeavePreview(
     const {left, isWhole} = calculateLeaveBalance(person, kind, year, law)
     const days = Math.max(
       0,
-      left - countLeaveDays(withLeaveInterruptions(request, person.leaves), law.calendar, fiscalPeriod(year)),
+      left - countLeaveDays(withLeaveInterruptions(request, person.leaves), law.calendar, getFiscalYearDateRange(year)),
     )
     if (kind === 'vacation') return t(isWhole ? 'leave.count.left' : 'leave.count.leftAtLeast', {days})
-    const more = countLeaveDaysOnlyInAgencyTotals(person, year, law.calendar)
+    const more = countLeaveDaysWithoutForms(person, year, law.calendar)
     return [t('leave.count.paidLeft', {days}), ...(more > 0 ? [t('leave.notice.withoutForms', {days: more})] : [])]
   })
   const problems = validateLeaveRequest(person, request, law).map(({message}) => t(message.key, message.values))

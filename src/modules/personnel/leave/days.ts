@@ -1,6 +1,6 @@
 // Counts leave in two ways: as consecutive calendar days, and as the days that count against a limit.
 import {type Calendar, type Day, dayFromNumber, dayNumber, daysBetween, isWorkingDay} from '#thai'
-import {isIllness, type LeaveKind} from './leave.ts'
+import {isMedicalLeaveKind, type LeaveKind} from './leave.ts'
 
 export type LeaveSpan = {fromDay: Day; toDay: Day; startsAtNoon: number; endsAtNoon: number}
 /** A period of leave with its type. `gaps` lists other leave that interrupts a vacation. */
@@ -29,7 +29,9 @@ export const leaveSpansOverlap = (one: LeaveSpan, other: LeaveSpan) =>
   firstHalfDayIndex(one) <= lastHalfDayIndex(other) && firstHalfDayIndex(other) <= lastHalfDayIndex(one)
 
 const interrupts = (one: Leave, other: Leave) =>
-  other.kind === 'vacation' && (isIllness(one.kind) || one.kind === 'maternity') && leaveSpansOverlap(one, other)
+  other.kind === 'vacation' &&
+  (isMedicalLeaveKind(one.kind) || one.kind === 'maternity') &&
+  leaveSpansOverlap(one, other)
 
 export const isConflictingLeave = (one: Leave, other: Leave) =>
   leaveSpansOverlap(one, other) && !interrupts(one, other) && !interrupts(other, one)

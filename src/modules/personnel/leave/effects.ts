@@ -10,13 +10,13 @@ import {
 } from './balance.ts'
 import {countLeaveDays, firstHalfDayIndex, withLeaveInterruptions} from './days.ts'
 import type {LeaveLaw} from './law.ts'
-import {fiscalPeriod, listFiscalHalfYears} from './leave.ts'
-import {calculatePersonHalfYearLeave, type LeavePerson} from './person.ts'
+import {getFiscalYearDateRange, listFiscalHalfYears} from './leave.ts'
+import {calculatePersonHalfYearLeave, type OfficialLeaveProfile} from './person.ts'
 import type {LeaveTable} from './tables.ts'
 
 const yearsOf = ({fromDay, toDay}: LeaveRequest) => [...new Set([fromDay, toDay].map(fiscalYearOf))]
 
-export function listUnpaidLeaveWarnings(person: LeavePerson, request: LeaveRequest, law: LeaveLaw): Message[] {
+export function listUnpaidLeaveWarnings(person: OfficialLeaveProfile, request: LeaveRequest, law: LeaveLaw): Message[] {
   const from = findFirstUnpaidDate(person, request, law)
   if (from)
     return [
@@ -29,12 +29,13 @@ export function listUnpaidLeaveWarnings(person: LeavePerson, request: LeaveReque
   if (!isSickOrPersonalLeave(kind)) return []
   return yearsOf(request).flatMap((year) => {
     const days =
-      countLeaveDays(request, law.calendar, fiscalPeriod(year)) - calculateLeaveBalance(person, kind, year, law).left
+      countLeaveDays(request, law.calendar, getFiscalYearDateRange(year)) -
+      calculateLeaveBalance(person, kind, year, law).left
     return days > 0 ? {key: 'leave.count.unpaid', values: {days, year}} : []
   })
 }
 
-export const listLeaveTotalContradictions = (person: LeavePerson, year: number, {calendar}: LeaveLaw) =>
+export const listLeaveTotalContradictions = (person: OfficialLeaveProfile, year: number, {calendar}: LeaveLaw) =>
   listFiscalHalfYears(year).flatMap((half) =>
     (calculatePersonHalfYearLeave(person, half, calendar).contradictions ?? []).map((each) => ({
       key: 'leaveTotal.contradiction',
@@ -46,7 +47,11 @@ export const listLeaveTotalContradictions = (person: LeavePerson, year: number, 
  * Lists warnings about what approving a request would cause: a split vacation, an overdrawn balance or a contradiction
  * with the agency's totals. `person` must not include the request yet.
  */
-export function listLeaveApprovalWarnings(person: LeavePerson, request: LeaveRequest, law: LeaveLaw): Message[] {
+export function listLeaveApprovalWarnings(
+  person: OfficialLeaveProfile,
+  request: LeaveRequest,
+  law: LeaveLaw,
+): Message[] {
   const added = {...request, state: 'approved', unpaidFrom: findFirstUnpaidDate(person, request, law)} as LeaveTable
   const all = [...person.leaves, added].sort((one, other) => firstHalfDayIndex(one) - firstHalfDayIndex(other))
   const after = {...person, leaves: all.map((leave) => withLeaveInterruptions(leave, all))}

@@ -143,7 +143,7 @@ export function calculateHalfYearLeave(
 }
 
 /** Selects the statements in which agencies declared their leave records for a half-year complete. */
-export const selectLeaveStatements = (db: Reader, halfYearFrom: Day) =>
+export const listLeaveCompletenessDeclarations = (db: Reader, halfYearFrom: Day) =>
   db.selectFrom('leaveStatement').selectAll().where('halfYearFrom', '=', halfYearFrom).orderBy('id').execute()
 
 /**
@@ -178,7 +178,10 @@ export async function loadHalfYearLeave(
   const calendar = await holidayCalendar(db)
   const directory = await loadUnitDirectoryOnDate(db)
   const makers = new Map(
-    (await selectLeaveStatements(db, halfYear.from)).map((row) => [row.unitId, parseLeaveStatementAuthorIds(row)]),
+    (await listLeaveCompletenessDeclarations(db, halfYear.from)).map((row) => [
+      row.unitId,
+      parseLeaveStatementAuthorIds(row),
+    ]),
   )
   const leaves = new Map<string, LeaveTable[]>()
   const totals = new Map<string, LeaveTotalTable>()

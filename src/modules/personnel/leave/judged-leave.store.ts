@@ -1,15 +1,15 @@
 // Selects the leave for which compliance results are stored: leave that is pending, has not ended, or breaches a rule.
 import {setImmediate} from 'node:timers/promises'
-import {type Reader, type RecordBatch, readBatch} from '#core'
+import {type Reader, type RecordBatchSelector, readBatch} from '#core'
 import {pluckIds} from '#lib'
 import type {Day} from '#thai'
-import {leftService} from '../official/official-status.ts'
+import {leftServiceStatus} from '../official/official-status.ts'
 import {buildStoredLeaveFacts} from './balance.ts'
 import type {LeaveLaw} from './law.ts'
 import {activeLeaveStates, leaveEventSubjects} from './leave.store.ts'
 import {leaveSignerCapacities} from './leave.ts'
 import {filterLeaveNearLimit} from './near-limit.ts'
-import {loadLeavePeople} from './person.store.ts'
+import {loadOfficialLeaveProfiles} from './person.store.ts'
 import type {LeaveTable} from './tables.ts'
 
 const isActive = ({state}: Pick<LeaveTable, 'state'>) => activeLeaveStates.some((each) => each === state)
@@ -20,7 +20,7 @@ const isOpen = ({state, toDay}: Pick<LeaveTable, 'state' | 'toDay'>, day: Day) =
 async function readRecords(db: Reader, ids: string[], law: LeaveLaw, day: Day) {
   const rows = (await readBatch(db.selectFrom('officialLeave').selectAll(), 'id', {ids})).filter(isActive)
   if (rows.length === 0) return []
-  const people = await loadLeavePeople(
+  const people = await loadOfficialLeaveProfiles(
     db,
     rows.map(({officialId}) => officialId),
   )
@@ -70,8 +70,8 @@ async function readLatestReturns(db: Reader) {
   const statuses = db.selectFrom('officialStatus').where('supersededAt', 'is', null)
   const rows = await statuses
     .select(['officialId', 'validFrom'])
-    .where('status', '<>', leftService)
-    .where('officialId', 'in', statuses.select('officialId').where('status', '=', leftService))
+    .where('status', '<>', leftServiceStatus)
+    .where('officialId', 'in', statuses.select('officialId').where('status', '=', leftServiceStatus))
     .orderBy('validFrom')
     .execute()
   return new Map(rows.map(({officialId, validFrom}) => [officialId, validFrom]))
@@ -96,7 +96,7 @@ async function scanLeave(db: Reader, law: LeaveLaw, day: Day): Promise<string[]>
     const unsettled = nearLimit.filter(({id}) => !found.has(id))
     const unsettledIds = new Set(pluckIds(unsettled))
     for (const person of (
-      await loadLeavePeople(
+      await loadOfficialLeaveProfiles(
         db,
         unsettled.map(({officialId}) => officialId),
       )
@@ -138,7 +138,7 @@ async function isOutdated(db: Reader, {lastEventId}: Scan): Promise<boolean> {
 }
 
 /** Loads one batch of leave records with their facts for a compliance check. */
-export async function loadLeaveForRuleCheck(db: Reader, which: RecordBatch, law: LeaveLaw, day: Day) {
+export async function loadLeaveForRuleCheck(db: Reader, which: RecordBatchSelector, law: LeaveLaw, day: Day) {
   if ('ids' in which) return readRecords(db, which.ids, law, day)
   const ids = await scannedIdsAfter(db, which.after, law, day)
   const records = []

@@ -1,6 +1,6 @@
 // Loads the legal rules on leave, with the office's own parameter values and holidays.
 import {type Deps, type Reader, translator} from '#core'
-import {type Facts, isUnconfirmedCertainty} from '#core/rules'
+import {type Facts, isLegalBasisUnconfirmed} from '#core/rules'
 import {holidayCalendar} from '#services/settings'
 import type {Day, Lang} from '#thai'
 
@@ -48,7 +48,7 @@ export async function loadLeaveLaw({modules, clock, officeLaw}: LawDeps, db: Rea
       [...read.values()].flatMap(({judge, severity, instrument, certainty}) => {
         const {outcome, sentence} = judge(facts, lang)
         const refuses = outcome === 'breached' && severity === 'high'
-        const doubt = isUnconfirmedCertainty(certainty) ? translator(lang)(`rules.certainty.${certainty}`) : null
+        const doubt = isLegalBasisUnconfirmed(certainty) ? translator(lang)(`rules.certainty.${certainty}`) : null
         const shown = outcome === 'breached' && severity === 'low' ? 'missed' : outcome
         const result = {outcome: shown, sentence, citation: instrument, certainty: doubt, fix: null, refuses}
         return outcome === 'not-applicable' ? [] : [{...result, isMet: outcome === 'met'}]

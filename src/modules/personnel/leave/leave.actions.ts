@@ -4,8 +4,8 @@ import {conflict, forbidden, invalid, invalidField, notFound, orNotFound, type P
 import {buildSigningPolicyForOffices} from '#services/approvals'
 import {
   buildRecordingContext,
-  noteSignature,
-  type RecordingContext,
+  recordSignatureWithoutPageNotice,
+  type SignerCheckContext,
   type SigningPolicy,
   withdrawSignatures,
 } from '#services/from-paper'
@@ -37,13 +37,13 @@ import {
 } from './leave.fields.ts'
 import {findVisibleLeave, leaves, removeLeave} from './leave.store.ts'
 import {officialLeavePath} from './leave.ts'
-import {loadLeavePeople, lockOfficialForLeave} from './person.store.ts'
+import {loadOfficialLeaveProfiles, lockOfficialForLeave} from './person.store.ts'
 import {
   findLastServiceBreak,
   findUnitAtLeaveDecision,
-  type LeavePerson,
+  type OfficialLeaveProfile,
+  omitLeaveFromPerson,
   validateLeaveWithinService,
-  withoutLeave,
 } from './person.ts'
 import type {LeaveTable} from './tables.ts'
 import {
@@ -64,7 +64,7 @@ const levels = ['head', 'above', 'governor', 'department'] as const
  * on delegation, which also reports a signer without authority.
  */
 export async function loadLeaveSigningAuthority(
-  typing: RecordingContext,
+  typing: SignerCheckContext,
   {officialId, unitId, approver, signedAs}: LeaveWithUnit,
 ): Promise<SigningPolicy> {
   const directory = await loadUnitDirectoryOnDate(typing.db)
@@ -109,20 +109,20 @@ async function recordApproverSignature(
   })
   const facts = [...days, {label: 'leave.field.outcome', value: {key: `leave.outcome.${outcome}`}}]
   const unitId = findUnitAtLeaveDecision(
-    (await loadLeavePeople(tx.db, [leave.officialId])).get(leave.officialId)!,
+    (await loadOfficialLeaveProfiles(tx.db, [leave.officialId])).get(leave.officialId)!,
     leave.decidedOn,
   )
   const power = {...(await loadLeaveSigningAuthority(buildRecordingContext(tx, deps), {...leave, unitId})), facts}
   // The decision on a cancellation is recorded as a separate signature.
   const on = {subjectId: leave.id, unitId: leave.unitId, partId: leave.cancelFrom ? leave.id : null}
   const paper = {doneOn: leave.decidedOn ?? tx.today, signer: leave.decidedByName, paperNumber: null}
-  await noteSignature(tx, deps, 'leave-decided', on, paper, {power, field})
+  await recordSignatureWithoutPageNotice(tx, deps, 'leave-decided', on, paper, {power, field})
 }
 
 /** `Deps` with the language in which a refusal quotes a rule. */
 type LeaveDeps = Deps & {lang: Lang}
 
-export function validateLeaveOverlap({leaves}: LeavePerson, leave: Leave): Problem[] {
+export function validateLeaveOverlap({leaves}: OfficialLeaveProfile, leave: Leave): Problem[] {
   const there = leaves.find((other) => isConflictingLeave(other, leave))
   return there ? [buildFieldError('from', 'leave.problem.overlap', {from: there.fromDay, to: there.toDay})] : []
 }
@@ -131,7 +131,11 @@ export function validateLeaveOverlap({leaves}: LeavePerson, leave: Leave): Probl
  * Validates the dates of a leave request against other leave, the official's service and the calendar. The legal rules
  * are checked separately.
  */
-export function validateLeaveRequest(person: LeavePerson, request: LeaveRequest, {calendar}: LeaveLaw): Problem[] {
+export function validateLeaveRequest(
+  person: OfficialLeaveProfile,
+  request: LeaveRequest,
+  {calendar}: LeaveLaw,
+): Problem[] {
   const {kind, fromDay, toDay, birthOn, ceremonyOn, returnedFrom} = request
   const problems = [...validateLeaveOverlap(person, request), ...validateLeaveWithinService(person, request, 'to')]
   const add = (field: string, key: string) => problems.push(buildFieldError(field, `leave.problem.${key}`))
@@ -146,9 +150,9 @@ export function validateLeaveRequest(person: LeavePerson, request: LeaveRequest,
 }
 
 /** Locks an official and loads their leave, so that concurrent requests for the same dates cannot both succeed. */
-async function lockPerson(tx: Tx, officialId: string): Promise<LeavePerson> {
+async function lockPerson(tx: Tx, officialId: string): Promise<OfficialLeaveProfile> {
   if (!(await lockOfficialForLeave(tx, officialId))) throw notFound()
-  return (await loadLeavePeople(tx.db, [officialId])).get(officialId)!
+  return (await loadOfficialLeaveProfiles(tx.db, [officialId])).get(officialId)!
 }
 
 /**
@@ -160,7 +164,7 @@ async function lockPerson(tx: Tx, officialId: string): Promise<LeavePerson> {
 async function buildValidatedRequest(
   tx: Tx,
   deps: LeaveDeps,
-  person: LeavePerson,
+  person: OfficialLeaveProfile,
   input: LeaveInput,
   {askedOn, state}: Pick<LeaveTable, 'askedOn' | 'state'>,
 ) {
@@ -243,7 +247,7 @@ export async function recordLeave(
  */
 async function lockLeave(tx: Tx, id: string, version: number) {
   const seen = orNotFound(await findVisibleLeave(tx.db, tx.ability, id))
-  const person = withoutLeave(await lockPerson(tx, seen.officialId), id)
+  const person = omitLeaveFromPerson(await lockPerson(tx, seen.officialId), id)
   const row = await leaves.locked(tx, id, null)
   assertUnchanged({version: row.version}, version)
   return {row, person, placed: {...row, unitId: person.unitId}, at: {unitId: person.unitId}}
@@ -386,7 +390,7 @@ export async function saveScheduledLeave(
   leave: ScheduledLeave,
 ) {
   const whole = {...leave, startsAtNoon: 0, endsAtNoon: 0}
-  const person = (await loadLeavePeople(tx.db, [leave.officialId])).get(leave.officialId)!
+  const person = (await loadOfficialLeaveProfiles(tx.db, [leave.officialId])).get(leave.officialId)!
   const problems = validateLeaveWithinService(person, whole, 'toDay')
   if (problems.length > 0) throw invalid(problems)
   if (isThere) return leaves.change(tx, await lockPendingLeave(tx, id), whole, 'corrected', {unitId})

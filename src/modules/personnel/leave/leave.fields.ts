@@ -3,7 +3,13 @@ import {type Day, daysBetween} from '#thai'
 import {field, type Input} from '#web'
 import {buildFieldError} from '#web/fields'
 import type {Leave} from './days.ts'
-import {isIllness, type LeaveKind, leaveKinds, leaveSignerCapacities, vacationWaitExemptions} from './leave.ts'
+import {
+  isMedicalLeaveKind,
+  type LeaveKind,
+  leaveKinds,
+  leaveSignerCapacities,
+  vacationWaitingPeriodExemptions,
+} from './leave.ts'
 import type {LeaveTable} from './tables.ts'
 
 /**
@@ -26,12 +32,12 @@ const ifKind = (...kinds: LeaveKind[]) => ({field: 'kind', is: kinds})
 export const leaveKindFields = {
   birthOn: field.date({optional: true, neededWhen: 'leave.needed.birthOn', shownIf: ifKind('paternity')}),
   ceremonyOn: field.date({optional: true, shownIf: ifKind('ordination')}),
-  returnedFrom: field.select(vacationWaitExemptions, 'leave.returnedFrom', {
+  returnedFrom: field.select(vacationWaitingPeriodExemptions, 'leave.returnedFrom', {
     optional: true,
     help: true,
     shownIf: ifKind('vacation'),
   }),
-  hasCertificate: field.checkbox({shownIf: ifKind(...leaveKinds.filter(isIllness))}),
+  hasCertificate: field.checkbox({shownIf: ifKind(...leaveKinds.filter(isMedicalLeaveKind))}),
 }
 
 export const leaveFields = {
@@ -82,7 +88,7 @@ export const toLeaveRuleColumns = (input: CountInput & Input<typeof leaveKindFie
   birthOn: input.kind === 'paternity' ? input.birthOn : null,
   ceremonyOn: input.kind === 'ordination' ? input.ceremonyOn : null,
   returnedFrom: input.kind === 'vacation' ? input.returnedFrom : null,
-  hasCertificate: Number(input.hasCertificate && isIllness(input.kind)),
+  hasCertificate: Number(input.hasCertificate && isMedicalLeaveKind(input.kind)),
 })
 
 export const toLeaveColumns = (input: LeaveInput) => ({
@@ -113,7 +119,7 @@ export const validateLeaveForm = (input: Partial<LeaveInput>): Problem[] => [
  */
 export const validateOwnLeaveForm = (input: Partial<LeaveInput>): Problem[] => [
   ...validateLeaveForm(input),
-  ...(input.kind && (isIllness(input.kind) || input.kind === 'personal') && input.reason === null
+  ...(input.kind && (isMedicalLeaveKind(input.kind) || input.kind === 'personal') && input.reason === null
     ? [buildFieldError('reason', 'form.required')]
     : []),
 ]

@@ -20,14 +20,14 @@ import {listLeaveApprovalWarnings, listUnpaidLeaveWarnings} from './effects.ts'
 import {type LeaveLaw, loadLeaveLaw} from './law.ts'
 import {validateLeaveOverlap} from './leave.actions.ts'
 import type {LeaveRow} from './leave.store.ts'
-import {isIllness, leavePath, leavesPath, officialLeavePath} from './leave.ts'
-import {loadLeavePeople} from './person.store.ts'
+import {isMedicalLeaveKind, leavePath, leavesPath, officialLeavePath} from './leave.ts'
+import {loadOfficialLeaveProfiles} from './person.store.ts'
 import {
   findLeavePostingOnDate,
   findUnitAtLeaveDecision,
-  type LeavePerson,
+  type OfficialLeaveProfile,
+  omitLeaveFromPerson,
   validateLeaveWithinService,
-  withoutLeave,
 } from './person.ts'
 import {
   canDecideLeave,
@@ -60,11 +60,11 @@ export const leaveCrumbs = (row: LeaveRow, t: Translate) => [
  * maternity and personal leave.
  */
 export const hasPrintableLeaveForm = ({kind}: LeaveRow) =>
-  isIllness(kind) || ['vacation', 'personal', 'child-care', 'maternity'].includes(kind)
+  isMedicalLeaveKind(kind) || ['vacation', 'personal', 'child-care', 'maternity'].includes(kind)
 
 async function loadLeaveContext(deps: Deps, caller: Caller, row: LeaveRow) {
   const directory = await unitDirectory(deps.db)
-  const person = (await loadLeavePeople(deps.db, [row.officialId])).get(row.officialId)!
+  const person = (await loadOfficialLeaveProfiles(deps.db, [row.officialId])).get(row.officialId)!
   const unitId = findUnitAtLeaveDecision(person, row.decidedOn)
   const then = row.decidedOn ? await loadUnitDirectoryOnDate(deps.db, row.decidedOn) : directory
   const units = then.has(unitId) ? then : directory
@@ -108,8 +108,8 @@ function noticesOf(row: LeaveRow, calendar: Calendar, lang: Lang, t: Translate) 
  * Builds the warnings on a leave's page: effects that the approver should know, and conflicts with records entered
  * later.
  */
-function warningsOf(person: LeavePerson, row: LeaveRow, law: LeaveLaw, t: Translate) {
-  const others = withoutLeave(person, row.id)
+function warningsOf(person: OfficialLeaveProfile, row: LeaveRow, law: LeaveLaw, t: Translate) {
+  const others = omitLeaveFromPerson(person, row.id)
   const messages = [
     ...[...validateLeaveOverlap(others, row), ...validateLeaveWithinService(person, row, '')].map(
       ({message}) => message,
@@ -165,7 +165,7 @@ export async function leavePage(deps: Deps, caller: Caller, row: LeaveRow, lang:
       ...optionalFact(t('leave.field.hasCertificate'), row.hasCertificate && seesReason ? t('layout.yes') : null),
       ...optionalFact(t('leave.field.unpaidFrom'), day(row.unpaidFrom)),
       // The contact address during sick leave may be a hospital ward, so it is hidden like the reason.
-      ...optionalFact(t('leave.field.contact'), seesReason || !isIllness(row.kind) ? row.contact : null),
+      ...optionalFact(t('leave.field.contact'), seesReason || !isMedicalLeaveKind(row.kind) ? row.contact : null),
       ...optionalFact(t('leave.field.standIn'), row.standIn),
       ...optionalFact(t('leave.field.askedOn'), day(row.askedOn)),
       ...optionalFact(t('leave.field.approver'), approver ?? t('leave.approver.department')),
@@ -185,7 +185,7 @@ export async function leavePage(deps: Deps, caller: Caller, row: LeaveRow, lang:
 /** Returns the warnings and unmet rules on a waiting request's page, for an approver who sees only its printed form. */
 export async function listLeaveWarningsForSigner(deps: Deps, row: LeaveRow, readerLang: Lang): Promise<DocumentNote[]> {
   if (row.state !== 'waiting') return []
-  const person = (await loadLeavePeople(deps.db, [row.officialId])).get(row.officialId)!
+  const person = (await loadOfficialLeaveProfiles(deps.db, [row.officialId])).get(row.officialId)!
   const law = await loadLeaveLaw(deps, deps.db)
   function warningsIn(lang: Lang): string[] {
     const t = translator(lang)
@@ -209,7 +209,7 @@ export async function leaveDocument(deps: Deps, caller: Caller, row: LeaveRow, t
   const today = deps.clock.today()
   const asOf = row.decidedOn ?? today
   const names = (await loadNameChangeEntries(deps.db, [person.id])).get(person.id) ?? []
-  const own = isIllness(row.kind) ? 'sick' : row.kind
+  const own = isMedicalLeaveKind(row.kind) ? 'sick' : row.kind
   const {addressee, statistics, acting, deciderPost = [], span, days} = await loadLeaveFormContent(deps, person, row)
   const {fresh, carried, last, rows} = statistics
   const over = directory.get(findLeaveApprovingUnit(row, directory) ?? '')

@@ -2,11 +2,11 @@ import {can, canSome, type RecordKind} from '#core'
 import {fullName} from '#thai'
 import {loadOfficialNames} from '../official/official-records.store.ts'
 import {findVisibleLeave, selectReadableLeave} from './leave.store.ts'
-import {isIllness, leavePath, officialLeavePath} from './leave.ts'
+import {isMedicalLeaveKind, leavePath, officialLeavePath} from './leave.ts'
 import {selectOfficialsWithReadableLeave} from './person.store.ts'
 import {hasLeavePermission} from './waiting.ts'
 
-export const leaveRecords: Record<string, RecordKind> = {
+export const leaveRecordKinds: Record<string, RecordKind> = {
   OfficialLeave: {
     label: 'leave.one',
     messages: 'leave',
@@ -23,7 +23,9 @@ export const leaveRecords: Record<string, RecordKind> = {
       const row = await findVisibleLeave(db, ability, id)
       return (
         !row ||
-        (isIllness(row.kind) && !hasLeavePermission(ability, 'ask', row) && !hasLeavePermission(ability, 'record', row))
+        (isMedicalLeaveKind(row.kind) &&
+          !hasLeavePermission(ability, 'ask', row) &&
+          !hasLeavePermission(ability, 'record', row))
       )
     },
     readable: (db, ability) =>

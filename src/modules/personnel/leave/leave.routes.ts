@@ -64,8 +64,8 @@ import {
 import {findVisibleLeave, type LeaveRow, leaves, listUnreadLeaveRejections} from './leave.store.ts'
 import {leaveCountPath, leavePath, leavesPath, officialLeavePath} from './leave.ts'
 import {leaveOverviewRoutes, requireLeavePerson} from './overview.routes.ts'
-import {loadLeavePeople} from './person.store.ts'
-import {findLastServiceBreak, withoutLeave} from './person.ts'
+import {loadOfficialLeaveProfiles} from './person.store.ts'
+import {findLastServiceBreak, omitLeaveFromPerson} from './person.ts'
 import {leaveTotalsRoutes} from './totals.routes.ts'
 import {canDecideLeave, canSeeLeaveReason, hasLeavePermission, isLeaveAwaitingDecision} from './waiting.ts'
 
@@ -98,9 +98,10 @@ function countRoutes(router: Routes, deps: Deps): void {
     const request = input && {...toLeaveRuleColumns(input), askedOn: deps.clock.today()}
     const calendar = await holidayCalendar(deps.db)
     const inARow = request && countLeaveCalendarDays(request)
-    const [found] = request && query.official ? (await loadLeavePeople(deps.db, [query.official])).values() : []
+    const [found] =
+      request && query.official ? (await loadOfficialLeaveProfiles(deps.db, [query.official])).values() : []
     const isSeen = found && can(caller.ability, 'read', 'OfficialLeave', found)
-    const person = isSeen && withoutLeave(found, query.except)
+    const person = isSeen && omitLeaveFromPerson(found, query.except)
     const split = request && withLeaveInterruptions(request, person ? person.leaves : [])
     const counted = split && canCountLeaveDays(split, calendar) ? countLeaveDays(split, calendar) : null
     const days =
@@ -133,7 +134,8 @@ const view = 'personnel/leave/form'
 async function withCount({db}: Deps, {page}: ShownForm, official: string, except?: string) {
   const shown = await page()
   const rest = {list: shown.form.list.filter(({name}) => !(name in leaveFields))}
-  const hasReturned = findLastServiceBreak((await loadLeavePeople(db, [official])).get(official)!) !== undefined
+  const hasReturned =
+    findLastServiceBreak((await loadOfficialLeaveProfiles(db, [official])).get(official)!) !== undefined
   return {...shown, rest, hasReturned, count: withQuery(leaveCountPath, {official, except})}
 }
 
@@ -151,7 +153,7 @@ async function listWarningsToConfirm(
   input: LeaveInput,
   {lang, isApproved, except}: ConfirmationOptions,
 ) {
-  const person = withoutLeave((await loadLeavePeople(deps.db, [officialId])).get(officialId)!, except)
+  const person = omitLeaveFromPerson((await loadOfficialLeaveProfiles(deps.db, [officialId])).get(officialId)!, except)
   const request = {...toLeaveColumns(input), askedOn: deps.clock.today()}
   const law = await loadLeaveLaw(deps, deps.db)
   const breaches = isApproved

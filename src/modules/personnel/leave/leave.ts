@@ -34,7 +34,7 @@ export const leaveKinds = [
 ] as const
 export type LeaveKind = (typeof leaveKinds)[number]
 
-export const isIllness = (kind: LeaveKind): boolean => ['sick', 'long-illness', 'duty-injury'].includes(kind)
+export const isMedicalLeaveKind = (kind: LeaveKind): boolean => ['sick', 'long-illness', 'duty-injury'].includes(kind)
 
 export type LeaveState = 'waiting' | 'approved' | 'refused' | 'cancelled'
 
@@ -48,7 +48,7 @@ export type LeaveApprover = 'head' | 'above' | 'governor' | 'department'
 export const leaveSignerCapacities = ['none', 'head', 'above', 'governor', 'department'] as const
 export type LeaveSignerCapacity = (typeof leaveSignerCapacities)[number]
 
-export const fiscalPeriod = (year: number) => ({from: fiscalYearStart(year), to: fiscalYearEnd(year)})
+export const getFiscalYearDateRange = (year: number) => ({from: fiscalYearStart(year), to: fiscalYearEnd(year)})
 
 /** The half of the fiscal year in which a day lies. */
 export function findFiscalHalfYear(day: Day): {from: Day; to: Day} {
@@ -61,4 +61,4 @@ export const listFiscalHalfYears = (year: number) =>
   [fiscalYearStart(year), fiscalYearEnd(year)].map(findFiscalHalfYear)
 
 /** The reasons for a break in service that exempt a returning official from the waiting period for vacation. */
-export const vacationWaitExemptions = ['military', 'assignment', 'politics'] as const
+export const vacationWaitingPeriodExemptions = ['military', 'assignment', 'politics'] as const

@@ -10,7 +10,7 @@ import {
   sumLeaveDays,
 } from './days.ts'
 import type {LeaveLaw} from './law.ts'
-import {isIllness} from './leave.ts'
+import {isMedicalLeaveKind} from './leave.ts'
 
 /**
  * The service details that the filter needs. `latestStartOn` is an upper bound for the start date of the official's
@@ -28,7 +28,7 @@ export function filterLeaveNearLimit<L extends Leave>(leaves: readonly L[], serv
   )
   const earlier = new Map<string, Leave[]>()
   return inOrder.filter((leave) => {
-    const alike = earlier.getOrInsertComputed(isIllness(leave.kind) ? 'sick' : leave.kind, () => [])
+    const alike = earlier.getOrInsertComputed(isMedicalLeaveKind(leave.kind) ? 'sick' : leave.kind, () => [])
     alike.push(leave)
     return isNearLimit(leave, alike, service, law)
   })

@@ -19,7 +19,7 @@ import {leaveStatusBadge, officialLeaveCrumbs} from './leave.page.ts'
 import {type LeaveRow, listApprovedLeaveOnDate, listOfficialLeave} from './leave.store.ts'
 import {
   findFiscalHalfYear,
-  fiscalPeriod,
+  getFiscalYearDateRange,
   leavePath,
   leavesPath,
   leaveTotalsPath,
@@ -29,8 +29,8 @@ import {
   officialLeaveTotalPath,
 } from './leave.ts'
 import {formatLeaveFigure, halfYearLeaveColumns} from './people.page.ts'
-import {loadLeavePeople} from './person.store.ts'
-import {calculatePersonHalfYearLeave, countLeaveDaysOnlyInAgencyTotals, type LeavePerson} from './person.ts'
+import {loadOfficialLeaveProfiles} from './person.store.ts'
+import {calculatePersonHalfYearLeave, countLeaveDaysWithoutForms, type OfficialLeaveProfile} from './person.ts'
 import {listLeaveAwaitingUser} from './waiting.ts'
 
 export const canSeeOthersLeave = (ability: Ability) =>
@@ -66,13 +66,13 @@ const itemOf = (row: LeaveRow, calendar: Calendar, {lang, t}: PageReaderWithActo
 
 async function buildYearSummary(
   {db}: Deps,
-  person: LeavePerson,
+  person: OfficialLeaveProfile,
   year: number,
   law: LeaveLaw,
   reader: PageReaderWithActor,
 ) {
   const {ability, t} = reader
-  const rows = await listOfficialLeave(db, ability, person.id, fiscalPeriod(year))
+  const rows = await listOfficialLeave(db, ability, person.id, getFiscalYearDateRange(year))
   const balances = limitedLeaveKinds.map((kind) => ({
     kind,
     ...calculateLeaveBalance(person, kind, year, law),
@@ -101,7 +101,7 @@ export async function leaveOverviewPage(deps: Deps, reader: PageReaderWithActor)
   const {ability, actor, today, t} = reader
   const law = await loadLeaveLaw(deps, db)
   const directory = await unitDirectory(db)
-  const [self] = actor.officialId ? (await loadLeavePeople(db, [actor.officialId])).values() : []
+  const [self] = actor.officialId ? (await loadOfficialLeaveProfiles(db, [actor.officialId])).values() : []
   const withName = (row: LeaveRow) => {
     const item = itemOf(row, law.calendar, reader)
     return {...item, name: fullName(row), under: `${item.name} · ${directory.get(row.unitId)?.label}`}
@@ -129,14 +129,19 @@ export async function leaveOverviewPage(deps: Deps, reader: PageReaderWithActor)
   }
 }
 
-export async function officialLeavePage(deps: Deps, person: LeavePerson, year: number, reader: PageReaderWithActor) {
+export async function officialLeavePage(
+  deps: Deps,
+  person: OfficialLeaveProfile,
+  year: number,
+  reader: PageReaderWithActor,
+) {
   const {ability, t} = reader
   const records = can(ability, 'record', 'OfficialLeave', person)
-  const lastSummer = findFiscalHalfYear(fiscalPeriod(year - 1).to).from
+  const lastSummer = findFiscalHalfYear(getFiscalYearDateRange(year - 1).to).from
   const law = await loadLeaveLaw(deps, deps.db)
   const totalsOf = (from: Day) => (records ? officialLeaveTotalPath(from, person.id) : null)
   const {sent, max} = calculateYearEndVacationLeft(person, year - 1, law)
-  const days = countLeaveDaysOnlyInAgencyTotals(person, year, law.calendar)
+  const days = countLeaveDaysWithoutForms(person, year, law.calendar)
   const items = [
     ...listLeaveTotalContradictions(person, year, law).map(({key, values}) => ({
       text: t(key, values),

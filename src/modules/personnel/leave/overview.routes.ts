@@ -22,16 +22,20 @@ import {
   loadLeaveYearRows,
   parseLeavePeopleFilter,
 } from './people.page.ts'
-import {loadLeavePeople} from './person.store.ts'
-import type {LeavePerson} from './person.ts'
+import {loadOfficialLeaveProfiles} from './person.store.ts'
+import type {OfficialLeaveProfile} from './person.ts'
 import {leaveYearSource} from './year.source.ts'
 
 /**
  * Loads an official's leave records, by default for the route parameter `:official`.
  * @throws Refusal `not-found` if the user may not read them
  */
-export async function requireLeavePerson(ctx: Ctx, {db}: Deps, id = String(ctx.params.official)): Promise<LeavePerson> {
-  const person = (await loadLeavePeople(db, [id])).get(id)
+export async function requireLeavePerson(
+  ctx: Ctx,
+  {db}: Deps,
+  id = String(ctx.params.official),
+): Promise<OfficialLeaveProfile> {
+  const person = (await loadOfficialLeaveProfiles(db, [id])).get(id)
   if (!person || !can(ctx.state.caller.ability, 'read', 'OfficialLeave', person)) throw notFound()
   return person
 }

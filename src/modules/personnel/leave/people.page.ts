@@ -2,14 +2,14 @@
 
 import type {Ability, Deps, Reader, Translate} from '#core'
 import {pluckIds} from '#lib'
-import type {Sheet} from '#services/lists'
+import type {SpreadsheetExport} from '#services/lists'
 import {fiscalYearOf, formatNumber, fullName} from '#thai'
 import {
   buildPager,
   type Ctx,
   formModel,
   listPage,
-  type PageReader,
+  type PageViewerContext,
   parseQueryParams,
   readPageOffset,
   withQuery,
@@ -28,14 +28,14 @@ import {
 import {sumLeaveDays} from './days.ts'
 import type {LeaveTotalMismatch} from './half-year.store.ts'
 import {type LeaveLaw, loadLeaveLaw} from './law.ts'
-import {fiscalPeriod, officialLeavePath} from './leave.ts'
-import {loadLeavePeople, searchLeavePeople} from './person.store.ts'
+import {getFiscalYearDateRange, officialLeavePath} from './leave.ts'
+import {loadOfficialLeaveProfiles, searchLeavePeople} from './person.store.ts'
 import {
-  countLeaveDaysOnlyInAgencyTotals,
+  countLeaveDaysWithoutForms,
   filterPersonLeave,
   isLeaveYearFullyRecorded,
-  type LeavePerson,
   listLeaveInFiscalYear,
+  type OfficialLeaveProfile,
 } from './person.ts'
 
 /**
@@ -101,7 +101,7 @@ export function buildLeavePeopleTable(
   {path, keep = {}, messages, columns}: Table,
   found: readonly Item[],
   offices: {value: string; label: string}[],
-  {t}: PageReader,
+  {t}: PageViewerContext,
 ) {
   const filter = parseLeavePeopleFilter(ctx)
   const offset = readPageOffset(ctx)
@@ -142,14 +142,14 @@ export function buildLeavePeopleTable(
 
 export const leaveYearColumns = ['sick', 'personal', 'vacation', 'other', 'carried', 'left', 'withoutForms'] as const
 
-export function calculateLeaveYearFigures(all: LeavePerson, year: number, law: LeaveLaw) {
+export function calculateLeaveYearFigures(all: OfficialLeaveProfile, year: number, law: LeaveLaw) {
   const person = filterPersonLeave(all, ({state}) => state === 'approved')
   const leaves = listLeaveInFiscalYear(person, year)
   const sum = (kind: LimitedLeaveKind | undefined) => {
     if (kind) return isLeaveUsageKnown(person, kind, year, law) ? countLeaveDaysUsed(person, kind, year, law) : null
     const others = leaves.filter((leave) => !limitedLeaveKinds.some((each) => each === toLeaveLimitKind(leave.kind)))
     return others.length > 0 || isLeaveYearFullyRecorded(person, year)
-      ? sumLeaveDays(others, law.calendar, fiscalPeriod(year))
+      ? sumLeaveDays(others, law.calendar, getFiscalYearDateRange(year))
       : null
   }
   const hasTotal = all.totals.some((total) => fiscalYearOf(total.halfYearFrom) === year && total.leaveHalves !== null)
@@ -158,14 +158,14 @@ export function calculateLeaveYearFigures(all: LeavePerson, year: number, law: L
     ...{sick: sum('sick'), personal: sum('personal'), vacation: sum('vacation'), other: sum(undefined)},
     carried: calculateVacationEntitlement(all, year, law).carried,
     left: isWhole && isLeaveUsageKnown(all, 'vacation', year, law) ? left : null,
-    withoutForms: hasTotal ? countLeaveDaysOnlyInAgencyTotals(all, year, law.calendar) : null,
+    withoutForms: hasTotal ? countLeaveDaysWithoutForms(all, year, law.calendar) : null,
   }
 }
 
 export async function loadLeaveYearRows(deps: Deps, rows: readonly LeaveTablePerson[], year: number) {
   const law = await loadLeaveLaw(deps, deps.db)
   const ids = pluckIds(rows)
-  const people = await loadLeavePeople(deps.db, ids)
+  const people = await loadOfficialLeaveProfiles(deps.db, ids)
   return rows.map(({id, name, under}) => {
     const href = withQuery(officialLeavePath(id), {year})
     return {id, name, under, href, figures: calculateLeaveYearFigures(people.get(id)!, year, law)}
@@ -175,8 +175,8 @@ export async function loadLeaveYearRows(deps: Deps, rows: readonly LeaveTablePer
 export function buildLeaveYearSheet(
   items: readonly Item<Record<string, number | null>>[],
   year: number,
-  {t}: PageReader,
-): Sheet {
+  {t}: PageViewerContext,
+): SpreadsheetExport {
   const headings = [
     'personnel.official.name',
     'leave.field.unit',

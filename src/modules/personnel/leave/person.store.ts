@@ -1,14 +1,14 @@
 // Loads officials with all the records from which their leave balances are calculated.
 import {type Ability, cachedQuery, inBatches, lockRow, type Reader, type Tx, visible, withoutIndex} from '#core'
 import {buildNormalisedSearchText, type Day, endOfTime, fullName} from '#thai'
-import {leftService, servingElsewhereStatus} from '../official/official-status.ts'
+import {leftServiceStatus, servingElsewhereStatus} from '../official/official-status.ts'
 import {matchesCurrentOfficialText} from '../official/search/index.ts'
 import {listServiceBreaks} from '../official/tenure/index.ts'
 import {loadUnitDirectoryOnDate} from '../unit/unit-directory.ts'
 import {type LeaveDateRange, withLeaveInterruptions} from './days.ts'
 import {parseLeaveStatementAuthorIds} from './half-year.store.ts'
 import {listActiveLeave} from './leave.store.ts'
-import type {LeavePerson} from './person.ts'
+import type {OfficialLeaveProfile} from './person.ts'
 
 export const selectOfficialsWithReadableLeave = (db: Reader, ability: Ability) =>
   db
@@ -38,7 +38,7 @@ export const searchLeavePeople = (db: Reader, ability: Ability, {q, unitIds, off
     // Makes the database read in name order until the page is full, instead of sorting all officials.
     .where(withoutIndex(visible(ability, 'read', 'OfficialLeave', 'official')))
     .select(['official.id', 'title', 'firstName', 'surname', 'unitId'])
-    .$if(q === '', (all) => all.where('status', '<>', leftService))
+    .$if(q === '', (all) => all.where('status', '<>', leftServiceStatus))
     .$if(q !== '', (all) => all.where(matchesCurrentOfficialText(buildNormalisedSearchText(q))))
     .$if(unitIds !== null, (all) => all.where('unitId', 'in', ['', ...(unitIds ?? [])]))
     .orderBy('sortKey')
@@ -99,7 +99,7 @@ async function loadBatch(
   db: Reader,
   ids: string[],
   completeIn: (unitId: string, id: string) => Day[],
-): Promise<LeavePerson[]> {
+): Promise<OfficialLeaveProfile[]> {
   const rows = await officialRows(db, {ids})
   const statuses = await statusRows(db, {ids})
   const postings = await postingRows(db, {ids})
@@ -113,7 +113,7 @@ async function loadBatch(
     name: fullName(row),
     personnelType: row.personnelType,
     enteredOn: row.enteredOn,
-    hasLeft: row.status === leftService,
+    hasLeft: row.status === leftServiceStatus,
     servingSince:
       listServiceBreaks(row.enteredOn, of(inForce, row.id)).findLast(({backOn}) => backOn)?.backOn ?? row.enteredOn,
     breaks: [
@@ -128,7 +128,10 @@ async function loadBatch(
 }
 
 /** Loads officials with their service history, leave and leave totals, keyed by id. Does not check permissions. */
-export async function loadLeavePeople(db: Reader, ids: readonly string[]): Promise<Map<string, LeavePerson>> {
+export async function loadOfficialLeaveProfiles(
+  db: Reader,
+  ids: readonly string[],
+): Promise<Map<string, OfficialLeaveProfile>> {
   const statements = await statementRows(db, {})
   const byOffice = Map.groupBy(statements, ({unitId}) => unitId)
   const directory = statements.length > 0 ? await loadUnitDirectoryOnDate(db) : null
@@ -136,7 +139,7 @@ export async function loadLeavePeople(db: Reader, ids: readonly string[]): Promi
     byOffice
       .get(directory?.get(unitId)?.officeId ?? unitId)
       ?.flatMap((row) => (parseLeaveStatementAuthorIds(row).includes(id) ? [] : row.halfYearFrom)) ?? []
-  const people: LeavePerson[] = []
+  const people: OfficialLeaveProfile[] = []
   await inBatches([...new Set(ids)], async (some) => people.push(...(await loadBatch(db, some, completeIn))), 200)
   return new Map(people.map((person) => [person.id, person]))
 }

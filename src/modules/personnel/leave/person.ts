@@ -10,7 +10,7 @@ import {calculateHalfYearLeave, countHalfYearLeave} from './half-year.store.ts'
 import {listFiscalHalfYears} from './leave.ts'
 import type {LeaveTable, LeaveTotalTable} from './tables.ts'
 
-export type LeavePerson = {
+export type OfficialLeaveProfile = {
   id: string
   unitId: string
   name: string
@@ -34,10 +34,13 @@ export type LeavePerson = {
 }
 
 /** Finds the break in service that came just before the official's current service. */
-export const findLastServiceBreak = ({breaks, servingSince}: LeavePerson) =>
+export const findLastServiceBreak = ({breaks, servingSince}: OfficialLeaveProfile) =>
   breaks.find(({backOn}) => backOn === servingSince)
 
-export const filterPersonLeave = (person: LeavePerson, keeps: (leave: LeaveTable) => boolean): LeavePerson => ({
+export const filterPersonLeave = (
+  person: OfficialLeaveProfile,
+  keeps: (leave: LeaveTable) => boolean,
+): OfficialLeaveProfile => ({
   ...person,
   leaves: person.leaves.filter(keeps),
 })
@@ -46,28 +49,32 @@ export const filterPersonLeave = (person: LeavePerson, keeps: (leave: LeaveTable
  * Returns a copy of the person without the leave `id`, which is being edited, and without any interruption that it
  * causes in a vacation.
  */
-export function withoutLeave(person: LeavePerson, id: string | undefined): LeavePerson {
+export function omitLeaveFromPerson(person: OfficialLeaveProfile, id: string | undefined): OfficialLeaveProfile {
   const others = person.leaves.filter((leave) => leave.id !== id)
   return {...person, leaves: others.map((leave) => withLeaveInterruptions(leave, others))}
 }
 
-export const listLeaveInFiscalYear = ({leaves}: LeavePerson, year: number) =>
+export const listLeaveInFiscalYear = ({leaves}: OfficialLeaveProfile, year: number) =>
   leaves.filter(({fromDay, toDay}) => fiscalYearOf(fromDay) <= year && year <= fiscalYearOf(toDay))
 
-export const findLeavePostingOnDate = ({postings}: LeavePerson, day: Day) =>
+export const findLeavePostingOnDate = ({postings}: OfficialLeaveProfile, day: Day) =>
   postings.findLast(({validFrom}) => (validFrom ?? '') <= day) ?? postings[0]
 
 /**
  * Returns the unit that a leave form belongs to: the official's unit on the decision date, or the current unit if the
  * request is pending.
  */
-export const findUnitAtLeaveDecision = (person: LeavePerson, decidedOn: Day | null): string =>
+export const findUnitAtLeaveDecision = (person: OfficialLeaveProfile, decidedOn: Day | null): string =>
   (decidedOn && findLeavePostingOnDate(person, decidedOn)?.unitId) || person.unitId
 
-export const servedElsewhereDuring = ({elsewhere = []}: LeavePerson, period: LeaveDateRange) =>
+export const servedElsewhereDuring = ({elsewhere = []}: OfficialLeaveProfile, period: LeaveDateRange) =>
   overlapsServiceBreak(elsewhere, period)
 
-export function validateLeaveWithinService(person: LeavePerson, {fromDay, toDay}: LeaveSpan, field: string): Problem[] {
+export function validateLeaveWithinService(
+  person: OfficialLeaveProfile,
+  {fromDay, toDay}: LeaveSpan,
+  field: string,
+): Problem[] {
   if (servedElsewhereDuring(person, {from: fromDay, to: toDay}))
     return [buildFieldError(field, 'leave.problem.elsewhere')]
   const out = person.breaks.find(({from, backOn}) =>
@@ -85,20 +92,20 @@ export function validateLeaveWithinService(person: LeavePerson, {fromDay, toDay}
  * Finds the posting that counts for a half-year: the posting at the start of its last month, when the salary round
  * freezes its payroll.
  */
-export const findHalfYearPosting = (person: LeavePerson, {from}: LeaveDateRange) =>
+export const findHalfYearPosting = (person: OfficialLeaveProfile, {from}: LeaveDateRange) =>
   findLeavePostingOnDate(person, addMonths(from, 5))
 
-const isComplete = (person: LeavePerson, half: LeaveDateRange) =>
+const isComplete = (person: OfficialLeaveProfile, half: LeaveDateRange) =>
   !servedElsewhereDuring(person, half) && (findHalfYearPosting(person, half)?.complete.includes(half.from) ?? false)
 
-export const isLeaveYearFullyRecorded = (person: LeavePerson, year: number) =>
+export const isLeaveYearFullyRecorded = (person: OfficialLeaveProfile, year: number) =>
   fiscalYearOf(person.enteredOn) <= year &&
   listFiscalHalfYears(year).every((half) => half.to < person.enteredOn || isComplete(person, half))
 
-export const findHalfYearTotal = ({totals}: LeavePerson, {from}: LeaveDateRange) =>
+export const findHalfYearTotal = ({totals}: OfficialLeaveProfile, {from}: LeaveDateRange) =>
   totals.find(({halfYearFrom}) => halfYearFrom === from)
 
-export function calculatePersonHalfYearLeave(person: LeavePerson, half: LeaveDateRange, calendar: Calendar) {
+export function calculatePersonHalfYearLeave(person: OfficialLeaveProfile, half: LeaveDateRange, calendar: Calendar) {
   const leaves = person.leaves.filter(({state}) => state === 'approved')
   return calculateHalfYearLeave(
     {leaves, total: findHalfYearTotal(person, half), isComplete: isComplete(person, half)},
@@ -112,7 +119,7 @@ export function calculatePersonHalfYearLeave(person: LeavePerson, half: LeaveDat
  * instead of entering leave forms, the totals must include a vacation figure, even if the agency has declared its
  * records complete.
  */
-export const isVacationFullyRecorded = (person: LeavePerson, year: number) =>
+export const isVacationFullyRecorded = (person: OfficialLeaveProfile, year: number) =>
   fiscalYearOf(person.enteredOn) <= year &&
   listFiscalHalfYears(year).every((half) => {
     const total = findHalfYearTotal(person, half)
@@ -122,7 +129,7 @@ export const isVacationFullyRecorded = (person: LeavePerson, year: number) =>
     return !hasFigures && isComplete(person, half)
   })
 
-export const countVacationOnlyInAgencyTotals = (person: LeavePerson, year: number, calendar: Calendar): number =>
+export const countVacationDaysWithoutForms = (person: OfficialLeaveProfile, year: number, calendar: Calendar): number =>
   listFiscalHalfYears(year).reduce((sum, half) => {
     const sent = (findHalfYearTotal(person, half)?.vacationHalves ?? 0) / 2
     const forms = person.leaves.filter(({kind}) => kind === 'vacation')
@@ -133,7 +140,7 @@ export const countVacationOnlyInAgencyTotals = (person: LeavePerson, year: numbe
  * Counts the days in a year's agency totals that no leave form accounts for. It is unknown whether they were sick or
  * personal leave.
  */
-export const countLeaveDaysOnlyInAgencyTotals = (person: LeavePerson, year: number, calendar: Calendar): number =>
+export const countLeaveDaysWithoutForms = (person: OfficialLeaveProfile, year: number, calendar: Calendar): number =>
   listFiscalHalfYears(year).reduce((sum, half) => {
     const sent = (findHalfYearTotal(person, half)?.leaveHalves ?? 0) / 2
     return sum + Math.max(0, sent - countHalfYearLeave(person.leaves, calendar, half).days)

@@ -6,7 +6,7 @@ import {personnelTypeFact} from '../official/rule-subject/rule-subject.ts'
 import {hasAnyLeave, loadLeaveForRuleCheck} from './judged-leave.store.ts'
 import {loadLeaveLaw} from './law.ts'
 import {leaveEventSubjects, listLeaveToRecheck} from './leave.store.ts'
-import {leaveKinds, leaveSignerCapacities, vacationWaitExemptions} from './leave.ts'
+import {leaveKinds, leaveSignerCapacities, vacationWaitingPeriodExemptions} from './leave.ts'
 import {findFormToFixLeaveBreach} from './resolving-forms.ts'
 
 const dateFact = (th: string, en: string) => ({type: 'date', plan: true, label: {th, en}}) as const
@@ -37,8 +37,10 @@ const subject: Subject = {
       type: 'text',
       none: true,
       absent: null,
-      values: vacationWaitExemptions,
-      valueKeys: Object.fromEntries(vacationWaitExemptions.map((each) => [each, `leave.returnedFrom.${each}`])),
+      values: vacationWaitingPeriodExemptions,
+      valueKeys: Object.fromEntries(
+        vacationWaitingPeriodExemptions.map((each) => [each, `leave.returnedFrom.${each}`]),
+      ),
       label: {th: 'เหตุที่ออกก่อนบรรจุกลับ', en: 'reason for the break in service'},
     },
     days: numberFact('จำนวนวันลาที่นับ', 'days counted'),

@@ -20,9 +20,9 @@ import {countLeaveDays} from './days.ts'
 import {
   calculateHalfYearLeave,
   halfDaysToDays,
+  listLeaveCompletenessDeclarations,
   parseLeaveStatementAuthorIds,
   readLeaveIncludedInAgencyTotal,
-  selectLeaveStatements,
   sumLeaveFormFigures,
 } from './half-year.store.ts'
 import {
@@ -33,7 +33,7 @@ import {
   listUndecidedLeave,
 } from './leave.store.ts'
 import {findFiscalHalfYear, leaveTotalsPath} from './leave.ts'
-import {loadLeavePeople, lockOfficial} from './person.store.ts'
+import {loadOfficialLeaveProfiles, lockOfficial} from './person.store.ts'
 import {findHalfYearPosting} from './person.ts'
 import type {LeaveTable, LeaveTotalTable} from './tables.ts'
 
@@ -135,7 +135,7 @@ type TotalKey = {officialId: string; halfYearFrom: Day}
 async function mayRecord({db, ability}: Tx, official: {id: string; unitId: string}, halfYearFrom: Day) {
   if (can(ability, 'record', 'OfficialLeave', official)) return true
   const posting = findHalfYearPosting(
-    (await loadLeavePeople(db, [official.id])).get(official.id)!,
+    (await loadOfficialLeaveProfiles(db, [official.id])).get(official.id)!,
     findFiscalHalfYear(halfYearFrom),
   )
   return posting !== undefined && can(ability, 'record', 'OfficialLeave', {...official, unitId: posting.unitId})
@@ -332,7 +332,9 @@ export async function declareLeaveRecordsComplete(
   if (!offices[0]) throw invalidField('unitId', 'form.choiceUnknown')
   const provinceId = await provinceOfUnit(tx.db, offices[0])
   await lockProvince(tx.db, provinceId)
-  const stated = (await selectLeaveStatements(tx.db, halfYearFrom)).filter(({unitId}) => offices.includes(unitId))
+  const stated = (await listLeaveCompletenessDeclarations(tx.db, halfYearFrom)).filter(({unitId}) =>
+    offices.includes(unitId),
+  )
   if (input.withdraw) {
     if (stated.length === 0) throw invalidField('unitId', 'leaveTotal.problem.notStated')
     for (const row of stated)

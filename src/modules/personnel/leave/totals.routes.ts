@@ -7,7 +7,7 @@ import {addMonths, fullName, isDay, yearOf} from '#thai'
 import {type Ctx, field, formGroup, getPageReader, pageHead, type Routes, withQuery} from '#web'
 import {unitDirectory} from '../unit/unit-directory.ts'
 import type {LeaveDateRange} from './days.ts'
-import {loadHalfYearLeave, parseLeaveStatementAuthorIds, selectLeaveStatements} from './half-year.store.ts'
+import {listLeaveCompletenessDeclarations, loadHalfYearLeave, parseLeaveStatementAuthorIds} from './half-year.store.ts'
 import {findLeaveTotal} from './leave.store.ts'
 import {findFiscalHalfYear, leavesPath, leaveTotalsPath, officialLeavePath} from './leave.ts'
 import {canSeeOthersLeave, leaveTabs} from './overview.page.ts'
@@ -19,7 +19,7 @@ import {
   loadLeavePeoplePage,
   parseLeavePeopleFilter,
 } from './people.page.ts'
-import {loadLeavePeople, selectOfficialsWithLeaveTotalAndForms} from './person.store.ts'
+import {loadOfficialLeaveProfiles, selectOfficialsWithLeaveTotalAndForms} from './person.store.ts'
 import {calculatePersonHalfYearLeave, findHalfYearPosting} from './person.ts'
 import {
   allAgenciesOption,
@@ -68,7 +68,7 @@ async function totalsPage(deps: Deps, ctx: Ctx) {
   const path = leaveTotalsPath(half.from)
   const rows = await loadLeavePeoplePage(deps.db, ctx)
   const calendar = await holidayCalendar(deps.db)
-  const people = await loadLeavePeople(deps.db, pluckIds(rows))
+  const people = await loadOfficialLeaveProfiles(deps.db, pluckIds(rows))
   const hrefOf = ({id, unitId}: {id: string; unitId: string}) =>
     can(ability, 'record', 'OfficialLeave', {id, unitId}) ? `${path}/officials/${id}` : officialLeavePath(id)
   const items = rows.map(({id, unitId, name, under}) => ({
@@ -88,9 +88,12 @@ async function totalsPage(deps: Deps, ctx: Ctx) {
   }
   const offices = await officesFor(deps, ctx, 'read')
   const stated = new Map(
-    (await selectLeaveStatements(deps.db, half.from)).map((row) => [row.unitId, parseLeaveStatementAuthorIds(row)]),
+    (await listLeaveCompletenessDeclarations(deps.db, half.from)).map((row) => [
+      row.unitId,
+      parseLeaveStatementAuthorIds(row),
+    ]),
   )
-  const makers = [...(await loadLeavePeople(deps.db, [...stated.values()].flat())).values()]
+  const makers = [...(await loadOfficialLeaveProfiles(deps.db, [...stated.values()].flat())).values()]
   const directory = await unitDirectory(deps.db)
   function statedText({value, label}: (typeof offices)[number]) {
     const maker = makers.find(

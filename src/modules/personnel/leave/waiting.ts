@@ -5,7 +5,7 @@ import {isSameName} from '#thai'
 import {type UnitDirectory, unitDirectory} from '../unit/unit-directory.ts'
 import {leaveApproverRoles, mandateCoversLeave} from './leave.abilities.ts'
 import {findLeaveDeciderAccount, type LeaveRow, listUndecidedLeave} from './leave.store.ts'
-import {isIllness, type LeaveApprover} from './leave.ts'
+import {isMedicalLeaveKind, type LeaveApprover} from './leave.ts'
 
 type LeaveWithUnit = {officialId: string; unitId: string; approver: LeaveApprover}
 
@@ -67,7 +67,7 @@ export async function canSeeLeaveReason(
   const {actor, ability} = caller
   if (hasLeavePermission(ability, 'ask', row) || hasLeavePermission(ability, 'record', row)) return true
   if (!canDecideLeave(ability, row, directory)) return false
-  if (!isIllness(row.kind) && row.kind !== 'maternity') return true
+  if (!isMedicalLeaveKind(row.kind) && row.kind !== 'maternity') return true
   if (row.state === 'waiting') return isDesignatedApprover(caller, row, directory)
   if (row.decidedByName === null) return false
   // A person who signed on paper can be matched only by name.

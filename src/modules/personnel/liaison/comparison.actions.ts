@@ -1,11 +1,11 @@
 import {type Caller, can, canSome, type Deps, insertMany, type ReasonOnlyInput, type Tx} from '#core'
-import {conflict, forbidden, type Keys, newId, seal} from '#lib'
+import {conflict, encryptFieldText, forbidden, type Keys, newId} from '#lib'
 import {formatRowPositions, type ParsedTable} from '#lib/tables'
 import {deleteUploadedFile, type ImportHandler, type ImportParameters, type UploadReference} from '#services/imports'
 import {fullName} from '#thai'
 import {withEducation} from '../entry/education.ts'
 import {nationalIdIndex, type OfficialRow} from '../official/official-row.ts'
-import {isDepartedStatus, leftService} from '../official/official-status.ts'
+import {isDepartedStatus, leftServiceStatus} from '../official/official-status.ts'
 import {allUnits} from '../unit/unit.store.ts'
 import {loadUnitDirectoryOnDate, type UnitDirectory} from '../unit/unit-directory.ts'
 import {findUploaderOffice} from '../workbook/office.ts'
@@ -85,7 +85,7 @@ async function compare(
     if (!theirs.sound) return found
     if (ours) return [...found, ...listExportDifferences(ours, values, directory).map((each) => ({...who, ...each}))]
     if (isDepartedStatus(values.status)) return found
-    const personSealed = seal(keys, differenceEncryptionPurpose, JSON.stringify({...values, nationalId}))
+    const personSealed = encryptFieldText(keys, differenceEncryptionPurpose, JSON.stringify({...values, nationalId}))
     const there = {theirs: values.positionTitle ?? null, unitId: values.unitId ?? head.unitId}
     return [...found, {...who, ...there, about: 'onlyThere', personSealed}]
   })
@@ -126,7 +126,7 @@ function listMissingFromExport(
   const kinds = new Set([...met].map((row) => row.personnelType))
   const isCovered = (row: OfficialRow) =>
     covers === 'all' || (offices.has(officeOf(row)) && kinds.has(row.personnelType))
-  return registered.filter((row) => !met.has(row) && row.status !== leftService && isCovered(row))
+  return registered.filter((row) => !met.has(row) && row.status !== leftServiceStatus && isCovered(row))
 }
 
 /**

@@ -1,30 +1,30 @@
 import {type Ability, canSome, type Deps, type Translate} from '#core'
 import {notFound, readJson} from '#lib'
 import {buildImportFormOptions, buildImportPanel, findUploadedTable, tableUploadField} from '#services/imports'
-import {listRoutes, plainList} from '#services/lists'
+import {defineSimpleListPage, listRoutes} from '#services/lists'
 import {bangkokDay} from '#thai'
 import {
+  buildCheckboxListPage,
+  bulkSelectionFields,
   type Ctx,
+  checkboxListPageSize,
   confirmButton,
   field,
   formGroup,
   type Input,
   loadById,
   parseQueryParams,
-  plainOptions,
   type Routes,
   readPageOffset,
   type ShownForm,
-  tickFields,
-  tickPage,
-  tickPageSize,
   toRowSelection,
+  toUntranslatedOptions,
   translatorFor,
   validateRowSelection,
   withdrawalForm,
 } from '#web'
 import {buildFieldError, choice} from '#web/fields'
-import {hideUnneededConfirmation, unusualConfirmationFields} from '../official/unusual.ts'
+import {hideUnneededConfirmation, unusualValueConfirmationFields} from '../official/unusual.ts'
 import {unitDirectory} from '../unit/unit-directory.ts'
 import {comparisonWithdrawal, removeComparison} from './comparison.actions.ts'
 import {countDifferences, countOpenDifferences, selectDifferences} from './comparison.store.ts'
@@ -33,30 +33,30 @@ import {decideDifferences} from './difference.actions.ts'
 import {buildComparisonDifferenceRow, formatNameAndDateByline} from './difference.page.ts'
 import {
   comparisonPath,
-  comparisonScopes,
   comparisons,
   comparisonsPath,
   externalPersonnelSystems,
   liaisonCrumb,
   liaisonSectionHeader,
+  staffComparisonScopes,
 } from './liaison.ts'
 
 const uploadFields = {
   system: field.custom(
-    {kind: 'radios', options: plainOptions(externalPersonnelSystems)},
+    {kind: 'radios', options: toUntranslatedOptions(externalPersonnelSystems)},
     choice(externalPersonnelSystems),
   ),
-  covers: field.radios(comparisonScopes, 'comparison.covers'),
+  covers: field.radios(staffComparisonScopes, 'comparison.covers'),
   file: tableUploadField('listed.file', maxComparedRows),
 }
 
 const sides = ['ours', 'theirs'] as const
 
 const decisionFields = {
-  ...tickFields,
+  ...bulkSelectionFields,
   right: field.custom({kind: 'radios'}, choice(sides)),
   since: field.date({help: 'comparison.sinceHelp', optional: true}),
-  ...unusualConfirmationFields,
+  ...unusualValueConfirmationFields,
 }
 
 export function comparisonRoutes(router: Routes, deps: Deps): void {
@@ -124,7 +124,7 @@ function requireComparePermission(ctx: Ctx): Ctx {
 }
 
 const comparisonList = (deps: Deps) =>
-  plainList(deps, {
+  defineSimpleListPage(deps, {
     path: comparisonsPath,
     messages: 'comparison',
     lead: 'comparison.listLead',
@@ -183,7 +183,7 @@ async function comparisonPage(ctx: Ctx, deps: Deps, comparison: Comparison, show
   const {state, about} = readRequest(ctx)
   const which = {comparisonId: id, state, ...(about && {about})}
   const rows = await selectDifferences(deps.db, ability, which)
-    .limit(tickPageSize + 1)
+    .limit(checkboxListPageSize + 1)
     .offset(before)
     .execute()
   const counts = await countDifferences(deps.db, ability, {comparisonId: id}, actor.officialId)
@@ -242,5 +242,5 @@ async function comparisonPage(ctx: Ctx, deps: Deps, comparison: Comparison, show
     const by = isSettled ? [formatNameAndDateByline(row.settledByName, row.settledOn, t)] : []
     return {...who, ...(isOwn && {id: null, under: t('liaison.own')}), cells: [...cells, ...by]}
   })
-  return tickPage(place, items, before, shown, t)
+  return buildCheckboxListPage(place, items, before, shown, t)
 }

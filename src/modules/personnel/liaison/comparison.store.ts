@@ -112,7 +112,7 @@ export async function updateDifferenceStates(
   return count
 }
 
-export async function selectComparisonSystems(db: Reader, ids: string[]): Promise<Map<string, string>> {
+export async function loadComparedSystemNames(db: Reader, ids: string[]): Promise<Map<string, string>> {
   const rows =
     ids.length > 0 ? await db.selectFrom('comparison').select(['id', 'system']).where('id', 'in', ids).execute() : []
   return new Map(rows.map(({id, system}) => [id, system]))

@@ -3,6 +3,7 @@
 import {insertMany, type Reader, type Tx, translator} from '#core'
 import {
   conflict,
+  decryptFieldText,
   invalid,
   invalidField,
   type Keys,
@@ -11,7 +12,6 @@ import {
   pluckIds,
   Refusal,
   readJson,
-  unseal,
 } from '#lib'
 import {type Day, formatBaht} from '#thai'
 import {type RowSelection, requireSelectedRows} from '#web'
@@ -19,9 +19,9 @@ import {withEducation} from '../entry/education.ts'
 import {type OfficialFormBody, toOfficialFormValues} from '../official/change/index.ts'
 import {correctOfficial, createOfficial} from '../official/official.actions.ts'
 import {findOfficialByNationalId} from '../official/official-batch.store.ts'
-import {datedKinds, fieldsByDatedKind, loggedOfficialFields} from '../official/official-correction.ts'
+import {fieldsByDatedKind, loggedOfficialFields, officialHistoryKinds} from '../official/official-correction.ts'
 import {findVisibleOfficial, lockVisibleOfficial} from '../official/official-file.store.ts'
-import {atWorkStatus, leftService} from '../official/official-status.ts'
+import {atWorkStatus, leftServiceStatus} from '../official/official-status.ts'
 import {unusualConfirmationField} from '../official/unusual.ts'
 import {listOrderLines, orders} from '../order/order.store.ts'
 import {grantsMandate} from '../order/order.ts'
@@ -30,9 +30,9 @@ import {loadUnitDirectoryOnDate, type UnitDirectory} from '../unit/unit-director
 import {differenceEncryptionPurpose} from './comparison.actions.ts'
 import {type DifferenceFilter, selectDifferences, updateDifferenceStates} from './comparison.store.ts'
 import {type ComparedValues, isComparedField, matchesExternalValue, readComparedRegisterValue} from './comparison.ts'
-import {deleteExternalEntryMarks, listOrdersForExternalEntry, selectExternalEntryMarks} from './keying.store.ts'
+import {deleteExternalEntryMarks, listOrdersAwaitingDataEntry, selectExternalEntryMarks} from './keying.store.ts'
 import {comparisons} from './liaison.ts'
-import type {ComparisonDifference, ExternalEntryMark} from './tables.ts'
+import type {ComparisonDifference, OrderLineDataEntryReceipt} from './tables.ts'
 
 type Decision = {right: 'ours' | 'theirs'; since: Day | null; [unusualConfirmationField]?: boolean; ticks: RowSelection}
 
@@ -161,7 +161,7 @@ async function addOfficialFromExport(
 
 function decryptPerson(keys: Keys, sealed: string): ComparedValues & {nationalId: string} {
   try {
-    return readJson<ComparedValues & {nationalId: string}>(unseal(keys, differenceEncryptionPurpose, sealed))
+    return readJson<ComparedValues & {nationalId: string}>(decryptFieldText(keys, differenceEncryptionPurpose, sealed))
   } catch {
     throw conflict('official.reveal.unreadable')
   }
@@ -179,7 +179,7 @@ async function correctOfficialFromExport(
   const [row = stored] = await withEducation(tx.db, [stored])
   const values: ComparedValues = {}
   for (const {about, ours, theirs} of some) {
-    if (!isComparedField(about)) Object.assign(values, row.status !== leftService && {status: leftService})
+    if (!isComparedField(about)) Object.assign(values, row.status !== leftServiceStatus && {status: leftServiceStatus})
     else if (matchesExternalValue(about, readComparedRegisterValue(row, about), theirs ?? '', units)) continue
     else if (readComparedRegisterValue(row, about) !== ours) throw conflict('comparison.problem.changedSince')
     else values[about] = theirs ?? ''
@@ -191,7 +191,7 @@ async function correctOfficialFromExport(
     version: String(row.version),
     reason,
   }
-  for (const kind of datedKinds.filter((each) => fieldsByDatedKind[each].some((field) => field in values)))
+  for (const kind of officialHistoryKinds.filter((each) => fieldsByDatedKind[each].some((field) => field in values)))
     Object.assign(body, {[`${kind}Manner`]: since ? 'change' : 'correction', [`${kind}Since`]: since ?? ''})
   await correctOfficial(tx, keys, row.id, {...body, ...confirming})
 }
@@ -200,7 +200,7 @@ async function correctOfficialFromExport(
  * A line of a personnel order that HR must retype into a central HR system (DPIS or SEIS). `line` is null if the line
  * was retyped there earlier and must now be removed there.
  */
-type LineToEnter = {id: string; officialId: string; line: OrderLineTable | null; tick: ExternalEntryMark | null}
+type LineToEnter = {id: string; officialId: string; line: OrderLineTable | null; tick: OrderLineDataEntryReceipt | null}
 
 export async function listOrderLinesForExternalEntry(
   db: Reader,
@@ -255,7 +255,7 @@ export async function toggleOrderLinesEnteredExternally(
  */
 export async function markOrdersEnteredExternally(tx: Tx, ticks: RowSelection): Promise<number> {
   let count = 0
-  for (const {id} of requireSelectedRows(await listOrdersForExternalEntry(tx.db, tx.ability), ticks))
+  for (const {id} of requireSelectedRows(await listOrdersAwaitingDataEntry(tx.db, tx.ability), ticks))
     count += await toggleOrderLinesEnteredExternally(tx, id, 'toKey')
   return count
 }

@@ -3,7 +3,7 @@ import {type Reader, type Translate, translator} from '#core'
 import {readJson} from '#lib'
 import {type ColumnProblem, formatColumnProblem} from '#services/imports'
 import {formatBaht, formatDay, isDay, type Lang} from '#thai'
-import type {TickRow} from '#web'
+import type {CheckboxListRow} from '#web'
 import {formatPositionLevel, officialPath} from '../official/official.ts'
 import {loadUnitDirectoryOnDate, type UnitDirectory} from '../unit/unit-directory.ts'
 import type {ComparisonDifference} from './tables.ts'
@@ -25,7 +25,10 @@ export const formatNameAndDateByline = (name: string | null, day: string | null,
  * Builds the table row of a difference: the field, the register's value and the export's value. For an unreadable
  * export row, shows its row number and problems.
  */
-export function buildComparisonDifferenceRow(row: ComparisonDifference, locale: LiaisonDisplayContext): TickRow {
+export function buildComparisonDifferenceRow(
+  row: ComparisonDifference,
+  locale: LiaisonDisplayContext,
+): CheckboxListRow {
   const {id, name, officialId, about, ours, theirs} = row
   const {directory, t} = locale
   const who = {

@@ -4,15 +4,15 @@ import {type Action, can, canSome, type Deps, type Subject, type Translate} from
 import {notFound} from '#lib'
 import {formatDay, fullName} from '#thai'
 import {
+  buildCheckboxListPage,
+  bulkSelectionFields,
   type Ctx,
+  checkboxListPageSize,
   formGroup,
   parseQueryParams,
   type Routes,
   readPageOffset,
   type ShownForm,
-  tickFields,
-  tickPage,
-  tickPageSize,
   toRowSelection,
   translatorFor,
   validateRowSelection,
@@ -26,7 +26,7 @@ import {findReinstatementIds, formatOrderKind} from '../order/reinstatement.ts'
 import {formatRenewalContractNumber} from '../order/renewal/renewal.ts'
 import type {OrderLineTable} from '../order/tables.ts'
 import {unitDirectory} from '../unit/unit-directory.ts'
-import {countDifferences, selectComparisonSystems, selectDifferences} from './comparison.store.ts'
+import {countDifferences, loadComparedSystemNames, selectDifferences} from './comparison.store.ts'
 import {isComparedField, readComparedRegisterValue} from './comparison.ts'
 import {
   listOrderLinesForExternalEntry,
@@ -35,7 +35,7 @@ import {
   toggleOrderLinesEnteredExternally,
 } from './difference.actions.ts'
 import {buildComparisonDifferenceRow, formatNameAndDateByline, type LiaisonDisplayContext} from './difference.page.ts'
-import {listOrdersForExternalEntry, selectExternallyEnteredOrders} from './keying.store.ts'
+import {listOrdersAwaitingDataEntry, selectExternallyEnteredOrders} from './keying.store.ts'
 import {
   differencesExternalEntryPath,
   externalEntryPath,
@@ -56,7 +56,7 @@ export function externalEntryRoutes(router: Routes, deps: Deps): void {
       if (!canSome(ctx.state.caller.ability, action, subject)) throw notFound()
       return viewOf(ctx)
     },
-    fields: tickFields,
+    fields: bulkSelectionFields,
     view: 'ticks',
     check: validateRowSelection,
     redirect: (_: unknown, view: View, ctx: Ctx) => `${path.replace(':id', String(ctx.params.id))}?view=${view}`,
@@ -105,11 +105,11 @@ async function ordersPage(ctx: Ctx, deps: Deps, shown: ShownForm) {
   const t = translatorFor(ctx)
   const before = readPageOffset(ctx)
   const view = viewOf(ctx)
-  const open = view === 'toKey' ? await listOrdersForExternalEntry(deps.db, ability) : null
+  const open = view === 'toKey' ? await listOrdersAwaitingDataEntry(deps.db, ability) : null
   const rows =
-    open?.slice(before, before + tickPageSize + 1) ??
+    open?.slice(before, before + checkboxListPageSize + 1) ??
     (await selectExternallyEnteredOrders(deps.db, ability)
-      .limit(tickPageSize + 1)
+      .limit(checkboxListPageSize + 1)
       .offset(before)
       .execute())
   const place = {
@@ -129,7 +129,7 @@ async function ordersPage(ctx: Ctx, deps: Deps, shown: ShownForm) {
       formatDay(order.effectiveOn, ctx.state.lang, 'short'),
     ],
   }))
-  return tickPage(place, items, before, shown, t)
+  return buildCheckboxListPage(place, items, before, shown, t)
 }
 
 const lineText = (
@@ -160,7 +160,7 @@ async function linesPage(ctx: Ctx, deps: Deps, shown: ShownForm) {
   const order = await orders.one(deps.db, ability, String(ctx.params.id))
   if (!order || !can(ability, 'draft', 'Order', order)) throw notFound()
   const all = (await listOrderLinesForExternalEntry(deps.db, order))[view]
-  const rows = all.slice(before, before + tickPageSize + 1)
+  const rows = all.slice(before, before + checkboxListPageSize + 1)
   const people = await officialsByIds(
     deps.db,
     rows.map(({officialId}) => officialId),
@@ -201,7 +201,7 @@ async function linesPage(ctx: Ctx, deps: Deps, shown: ShownForm) {
       ],
     }
   })
-  return tickPage(place, items, before, shown, t)
+  return buildCheckboxListPage(place, items, before, shown, t)
 }
 
 async function differencesPage(ctx: Ctx, deps: Deps, shown: ShownForm) {
@@ -210,7 +210,7 @@ async function differencesPage(ctx: Ctx, deps: Deps, shown: ShownForm) {
   const before = readPageOffset(ctx)
   const state = viewOf(ctx)
   const rows = await selectDifferences(deps.db, ability, {state})
-    .limit(tickPageSize + 1)
+    .limit(checkboxListPageSize + 1)
     .offset(before)
     .execute()
   const total = (await countDifferences(deps.db, ability, {state})).reduce((sum, {count}) => sum + count, 0)
@@ -218,7 +218,7 @@ async function differencesPage(ctx: Ctx, deps: Deps, shown: ShownForm) {
     deps.db,
     rows.flatMap(({officialId}) => officialId ?? []),
   )
-  const systems = await selectComparisonSystems(
+  const systems = await loadComparedSystemNames(
     deps.db,
     rows.map(({comparisonId}) => comparisonId),
   )
@@ -245,5 +245,5 @@ async function differencesPage(ctx: Ctx, deps: Deps, shown: ShownForm) {
       ],
     }
   })
-  return tickPage(place, items, before, shown, t)
+  return buildCheckboxListPage(place, items, before, shown, t)
 }

@@ -33,7 +33,7 @@ const selectPendingOrders = (db: Reader) =>
     ]),
   )
 
-export const listOrdersForExternalEntry = (db: Reader, ability: Ability) =>
+export const listOrdersAwaitingDataEntry = (db: Reader, ability: Ability) =>
   selectPendingOrders(db).where(editable(ability)).selectAll().orderBy('effectiveOn').orderBy('id').execute()
 
 /**
@@ -65,5 +65,5 @@ export const deleteExternalEntryMarks = (db: Writer, ids: string[]) =>
  * Marks order entries that were already entered in DPIS or SEIS as outdated, so that they are listed again after a
  * correction or cancellation.
  */
-export const markExternalEntriesStale = (db: Writer, lineIds: string[]) =>
+export const markOrderLinesForReentry = (db: Writer, lineIds: string[]) =>
   inBatches(lineIds, (batch) => db.updateTable('keyedLine').set({stale: 1}).where('id', 'in', batch).execute())

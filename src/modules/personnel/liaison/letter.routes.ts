@@ -2,7 +2,7 @@ import {can, canSome, type Deps, type Translate} from '#core'
 import {forbidden, notFound, orNotFound} from '#lib'
 import {listFileViews} from '#services/files'
 import {loadTimeline} from '#services/history'
-import {listRoutes, plainList} from '#services/lists'
+import {defineSimpleListPage, listRoutes} from '#services/lists'
 import {type Day, formatDay} from '#thai'
 import {type Ctx, fact, formGroup, type Routes, show, translatorFor, withdrawalForm} from '#web'
 import {formatNameAndDateByline} from './difference.page.ts'
@@ -101,7 +101,7 @@ async function requireLetter(ctx: Ctx, {db}: Deps): Promise<CommissionLetter> {
 }
 
 const letterList = (deps: Deps) =>
-  plainList(deps, {
+  defineSimpleListPage(deps, {
     path: commissionLettersPath,
     messages: 'commissionLetter',
     title: 'liaison.title',

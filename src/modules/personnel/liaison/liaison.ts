@@ -20,7 +20,7 @@ export const externalPersonnelSystems = ['DPIS', 'SEIS'] as const
  * The staff that an export is expected to contain: those of the offices and staff categories that appear in it, or
  * everyone whose file the uploading user maintains.
  */
-export const comparisonScopes = ['named', 'all'] as const
+export const staffComparisonScopes = ['named', 'all'] as const
 
 /**
  * Registrars may compare the personnel files that they maintain. The province's HR staff handle the Commission's

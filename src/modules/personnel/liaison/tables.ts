@@ -4,7 +4,7 @@ declare module '#core' {
   interface Database {
     comparison: Comparison
     difference: ComparisonDifference
-    keyedLine: ExternalEntryMark
+    keyedLine: OrderLineDataEntryReceipt
     commissionLetter: CommissionLetter
   }
 }
@@ -51,7 +51,7 @@ export type ComparisonDifference = {
  * Marks the order entry `id` as entered in DPIS or SEIS. `stale` is 1 if the entry was corrected or cancelled
  * afterwards.
  */
-export type ExternalEntryMark = {
+export type OrderLineDataEntryReceipt = {
   id: string
   orderId: string
   officialId: string

@@ -5,7 +5,7 @@ import {addDays, type Day, fiscalYearStart} from '#thai'
 import {loadServiceTimelines} from '../departure/departure.store.ts'
 import {isOutOfServiceOn} from '../departure/departure.ts'
 import {applyPostingsOnDate} from '../official/moment/moment.store.ts'
-import {leftService} from '../official/official-status.ts'
+import {leftServiceStatus} from '../official/official-status.ts'
 import type {OrderAction} from '../order/order.ts'
 
 const unitsOf = (db: Reader, provinceId: string) =>
@@ -24,7 +24,7 @@ async function readService(db: Reader, provinceId: string) {
   const timelineFor = await loadServiceTimelines(db, pluckIds(rows), 'expected')
   return rows.flatMap((row) => {
     const timeline = timelineFor(row.id)
-    if (timeline.statuses.length === 0 && row.status === leftService) return []
+    if (timeline.statuses.length === 0 && row.status === leftServiceStatus) return []
     const days = new Set([row.enteredOn, timeline.retiresOn, ...timeline.statuses.map(({day}) => day)])
     return {
       ...row,

@@ -4,7 +4,7 @@ import {addDays, type Day, fiscalYearEnd, fiscalYearStart, formatNumber} from '#
 import {personnelTypes} from '../official/official.ts'
 import type {OrderAction} from '../order/order.ts'
 import {retirementFiscalYear} from '../retirement/retirement-filter.ts'
-import {isGroup} from '../unit/unit.ts'
+import {isSubunitWithinOffice} from '../unit/unit.ts'
 import {loadUnitDirectoryOnDate} from '../unit/unit-directory.ts'
 import {
   countPeopleByOrderAction,
@@ -29,10 +29,14 @@ export const provinceStructurePage: LivePage = async (context) => {
   const staff = await listProvinceStaffOnDate(db, provinceId, day, on)
   const units = [...directory.values()].filter((unit) => unit.provinceId === provinceId)
   const ofOffice = Map.groupBy(staff, ({unitId}) => directory.get(unitId)?.officeId)
-  const offices = units.filter((unit) => !isGroup(unit) && (unit.id !== provinceId || ofOffice.has(unit.id)))
+  const offices = units.filter(
+    (unit) => !isSubunitWithinOffice(unit) && (unit.id !== provinceId || ofOffice.has(unit.id)),
+  )
   if (offices.length === 0) return null
   const above = (id: string | null) => directory.get(id ?? '')
-  const groups = units.filter((unit) => isGroup(unit) && above(unit.officeId)?.kind === 'provincial-office')
+  const groups = units.filter(
+    (unit) => isSubunitWithinOffice(unit) && above(unit.officeId)?.kind === 'provincial-office',
+  )
   const under = (id: string | null) =>
     id === provinceId ? t('yearTold.structure.governor') : (above(id)?.name ?? t('yearTold.structure.governor'))
   const ofGroups: LivePageBlock = {
@@ -84,7 +88,7 @@ async function buildCriteriaBlocks(context: LivePageRequest): Promise<LivePageBl
 
 const yearsAhead = 5
 
-export const hrPlan: LivePage = async (context) => {
+export const hrPlanLivePage: LivePage = async (context) => {
   const {db, provinceId, fiscalYear, on, t} = context
   const day = reportDate(context)
   const staff = await listProvinceStaffOnDate(db, provinceId, day, on)
@@ -142,7 +146,7 @@ const reportedActions: OrderAction[] = [
   'renew',
 ]
 
-export const hrReport: LivePage = async (context) => {
+export const hrReportLivePage: LivePage = async (context) => {
   const {db, provinceId, fiscalYear, on, t} = context
   const from = fiscalYearStart(fiscalYear)
   const day = reportDate(context)

@@ -7,9 +7,9 @@ import {isWrittenByOrder} from '../order/line/line.store.ts'
 import {validatePositionAvailable} from '../position/post-to-fill.ts'
 import {buildCurrentOfficialRow} from './forthcoming/index.ts'
 import {assertCanCorrectOfficial, buildOfficialEvent, validateOfficialUnit} from './official.actions.ts'
-import {datedKinds, diffOfficialFields, listWithdrawableDatedRows} from './official-correction.ts'
+import {diffOfficialFields, listWithdrawableDatedRows, officialHistoryKinds} from './official-correction.ts'
 import {loadOfficialDatedRows, lockVisibleOfficial, supersedeDatedRows, updateOfficial} from './official-file.store.ts'
-import {leftService} from './official-status.ts'
+import {leftServiceStatus} from './official-status.ts'
 
 /**
  * Withdraws a mistaken posting, salary or status row from an official's file.
@@ -20,14 +20,14 @@ export async function withdrawDatedRow(tx: Tx, officialId: string, rowId: string
   const row = orNotFound(await lockVisibleOfficial(tx.db, tx.ability, officialId))
   assertCanCorrectOfficial(tx, row)
   const rows = await loadOfficialDatedRows(tx.db, officialId)
-  const kind = orNotFound(datedKinds.find((each) => rows[each].some(({id}) => id === rowId)))
+  const kind = orNotFound(officialHistoryKinds.find((each) => rows[each].some(({id}) => id === rowId)))
   const mistaken = listWithdrawableDatedRows(rows[kind]).find(({id}) => id === rowId)
   if (!mistaken) throw conflict('official.form.changedMeanwhile')
   if (await isWrittenByOrder(tx.db, mistaken)) throw conflict('official.dated.byOrder')
   await supersedeDatedRows(tx.db, kind, [rowId], tx.now)
   const next = buildCurrentOfficialRow(row, await loadOfficialDatedRows(tx.db, officialId), tx)
   const problems = await validateOfficialUnit(tx, next.unitId, row.unitId)
-  if (next.status !== leftService && (next.positionId !== row.positionId || row.status === leftService))
+  if (next.status !== leftServiceStatus && (next.positionId !== row.positionId || row.status === leftServiceStatus))
     problems.push(...(await validatePositionAvailable(tx, {named: next, officialId, since: mistaken.validFrom})))
   if (problems[0]) throw new Refusal('conflict', problems[0].message)
   if (!(await updateOfficial(tx.db, row, next))) throw conflict('refusal.changed')

@@ -14,7 +14,7 @@ import {type Keys, newId, pluckIds} from '#lib'
 import {type Day, fullName} from '#thai'
 import {createPositionResolver} from '../position/position-link.store.ts'
 import {needsPositionLookup} from '../position/position-link.ts'
-import type {OfficialDatedRow, PostingColumns} from '../tables.ts'
+import type {OfficialHistoryRow, PostingColumns} from '../tables.ts'
 import {loadDatedRowsInForce} from './moment/moment.store.ts'
 import {supersedeDatedRows} from './official-file.store.ts'
 import {
@@ -26,11 +26,16 @@ import {
   toOfficialColumns,
   toPostingColumns,
 } from './official-row.ts'
-import {leftService, resolveOfficialStatus, servingElsewhereStatus, toStoredOfficialStatus} from './official-status.ts'
+import {
+  leftServiceStatus,
+  resolveOfficialStatus,
+  servingElsewhereStatus,
+  toStoredOfficialStatus,
+} from './official-status.ts'
 import {insertOfficialRows, updateOfficialRows} from './official-write.store.ts'
 
 /** Loads officials by the blind indexes of their national IDs. `lock` locks their rows for the transaction. */
-export async function loadOfficialsByIdIndex(
+export async function loadOfficialsByBlindIndex(
   db: Reader,
   indexes: string[],
   lock = false,
@@ -89,7 +94,7 @@ const insertBatch = (db: Writer, rows: OfficialRow[], times: Times): Promise<voi
 const postingStartDate = ({positionSince}: OfficialValues, {today}: Times): Day | null =>
   positionSince !== null && positionSince <= today ? positionSince : null
 
-const newDatedRow = (officialId: string, validFrom: Day | null, {now}: Times): OfficialDatedRow => ({
+const newDatedRow = (officialId: string, validFrom: Day | null, {now}: Times): OfficialHistoryRow => ({
   id: newId(),
   officialId,
   validFrom,
@@ -139,7 +144,7 @@ export async function changeOfficials(db: Writer, changes: OfficialChange[], tim
 async function changeStatuses(db: Writer, changes: OfficialChange[], times: Times): Promise<void> {
   const stated = changes.filter(({row, values}) => resolveOfficialStatus(row) !== resolveOfficialStatus(values))
   const movers = stated.filter(
-    ({row, values}) => row.status === leftService && resolveOfficialStatus(values) === servingElsewhereStatus,
+    ({row, values}) => row.status === leftServiceStatus && resolveOfficialStatus(values) === servingElsewhereStatus,
   )
   const exits = await loadDatedRowsInForce(
     db,
@@ -198,7 +203,7 @@ async function changePostings(
     moved.map(({row}) => row.id),
   )
   const superseded: string[] = []
-  const added: (OfficialDatedRow & PostingColumns)[] = []
+  const added: (OfficialHistoryRow & PostingColumns)[] = []
   for (const change of moved) {
     const {row, values} = change
     const known = inForce.get(row.id) ?? []
@@ -237,6 +242,6 @@ export async function findOfficialByNationalId(
   keys: Keys,
   nationalId: string,
 ): Promise<{id: string; name: string} | null> {
-  const [found] = (await loadOfficialsByIdIndex(db, [nationalIdIndex(keys, nationalId)])).values()
+  const [found] = (await loadOfficialsByBlindIndex(db, [nationalIdIndex(keys, nationalId)])).values()
   return found ? {id: found.id, name: fullName(found)} : null
 }

@@ -1,16 +1,16 @@
-import type {OfficialDatedRow} from '../tables.ts'
-import type {DatedKind, StatusRow} from './official-file.store.ts'
+import type {OfficialHistoryRow} from '../tables.ts'
+import type {OfficialHistoryKind, StatusRow} from './official-file.store.ts'
 import {type OfficialRow, type OfficialValues, postingFields, readOfficialField} from './official-row.ts'
-import {leftService} from './official-status.ts'
+import {leftServiceStatus} from './official-status.ts'
 
 /** The fields that each kind of dated row holds. */
 export const fieldsByDatedKind = {
   posting: [...postingFields, 'positionSince'],
   salary: ['salary'],
   status: ['status'],
-} as const satisfies Record<DatedKind, readonly (keyof OfficialValues)[]>
+} as const satisfies Record<OfficialHistoryKind, readonly (keyof OfficialValues)[]>
 
-export const datedKinds = Object.keys(fieldsByDatedKind) as DatedKind[]
+export const officialHistoryKinds = Object.keys(fieldsByDatedKind) as OfficialHistoryKind[]
 
 /** The fields that the trail records, in the order of the file. */
 export const loggedOfficialFields = [
@@ -64,11 +64,11 @@ export function diffOfficialFields(row: OfficialRow, next: OfficialRow) {
 }
 
 export const isDepartureStatusRow = ({status, supersededAt}: StatusRow): boolean =>
-  status === leftService && supersededAt === null
+  status === leftServiceStatus && supersededAt === null
 
 /**
  * Lists the valid dated rows that have taken effect and can be withdrawn. The earliest is excluded, because a file
  * always needs one row. `rows` must be sorted newest first.
  */
-export const listWithdrawableDatedRows = (rows: readonly OfficialDatedRow[]): OfficialDatedRow[] =>
+export const listWithdrawableDatedRows = (rows: readonly OfficialHistoryRow[]): OfficialHistoryRow[] =>
   rows.filter(({pending, supersededAt}) => pending === 0 && supersededAt === null).slice(0, -1)

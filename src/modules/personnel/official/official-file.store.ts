@@ -3,7 +3,7 @@
 import {type Ability, cachedQuery, can, inBatches, lockRow, type Reader, rawQuery, type Writer} from '#core'
 import {newId} from '#lib'
 import {type Day, endOfTime} from '#thai'
-import type {OfficialDatedRow, PostingColumns} from '../tables.ts'
+import type {OfficialHistoryRow, PostingColumns} from '../tables.ts'
 import type {OfficialRow} from './official-row.ts'
 import type {StoredStatus} from './official-status.ts'
 import {queueOfficialIndexUpdates} from './search/index.ts'
@@ -28,12 +28,12 @@ export const officialHistoryTables = {
   salary: 'officialSalary',
   status: 'officialStatus',
 } as const
-export type DatedKind = keyof typeof officialHistoryTables
+export type OfficialHistoryKind = keyof typeof officialHistoryTables
 
-export type PostingRow = OfficialDatedRow & PostingColumns
-type SalaryRow = OfficialDatedRow & {salary: number | null}
-export type StatusRow = OfficialDatedRow & StoredStatus
-export type DatedRows = {posting: PostingRow[]; salary: SalaryRow[]; status: StatusRow[]}
+export type PostingRow = OfficialHistoryRow & PostingColumns
+type SalaryRow = OfficialHistoryRow & {salary: number | null}
+export type StatusRow = OfficialHistoryRow & StoredStatus
+export type OfficialHistoryRows = {posting: PostingRow[]; salary: SalaryRow[]; status: StatusRow[]}
 
 const datedColumnsSql = 'id, valid_from as validFrom, pending, recorded_at as recordedAt, superseded_at as supersededAt'
 const postingColumnsSql = `position_id as positionId, position_number as positionNumber, position_title as positionTitle,
@@ -66,11 +66,11 @@ type FileRow =
  * An official's dated rows. `papers` says whether any orders, certificates or merged former files exist, regardless of
  * the user's permissions.
  */
-type FileRows = {rows: DatedRows; papers: Set<'order' | 'certificate' | 'former'>}
+type FileRows = {rows: OfficialHistoryRows; papers: Set<'order' | 'certificate' | 'former'>}
 
 /** The dated rows of an official that begin by a day, latest first, including those that were superseded. */
 export async function loadPersonnelFileRows(db: Reader, officialId: string, until: Day = endOfTime): Promise<FileRows> {
-  const rows: DatedRows = {posting: [], salary: [], status: []}
+  const rows: OfficialHistoryRows = {posting: [], salary: [], status: []}
   const papers: FileRows['papers'] = new Set()
   const of = [officialId, until]
   for (const row of await rawQuery<FileRow>(db, fileRowsSql, [
@@ -100,7 +100,7 @@ export async function loadPersonnelFileRows(db: Reader, officialId: string, unti
 }
 
 /** All dated rows of an official. */
-export const loadOfficialDatedRows = async (db: Reader, officialId: string): Promise<DatedRows> =>
+export const loadOfficialDatedRows = async (db: Reader, officialId: string): Promise<OfficialHistoryRows> =>
   (await loadPersonnelFileRows(db, officialId)).rows
 
 /** Officials with a recorded change whose day has come, in order of id. */
@@ -137,10 +137,10 @@ export async function updateOfficial(db: Writer, row: OfficialRow, changed: Offi
 }
 
 /** Inserts a posting, salary or status row, and marks the rows in `supersedes` as superseded. */
-export async function insertDatedRow<K extends DatedKind>(
+export async function insertDatedRow<K extends OfficialHistoryKind>(
   db: Writer,
   kind: K,
-  row: DatedRows[K][number],
+  row: OfficialHistoryRows[K][number],
   supersedes: string[],
 ): Promise<void> {
   await supersedeDatedRows(db, kind, supersedes, row.recordedAt)
@@ -150,7 +150,7 @@ export async function insertDatedRow<K extends DatedKind>(
     .execute()
 }
 
-export const supersedeDatedRows = (db: Writer, kind: DatedKind, ids: string[], now: string): Promise<void> =>
+export const supersedeDatedRows = (db: Writer, kind: OfficialHistoryKind, ids: string[], now: string): Promise<void> =>
   inBatches(ids, (batch) =>
     db.updateTable(officialHistoryTables[kind]).set({supersededAt: now}).where('id', 'in', batch).execute(),
   )
@@ -174,7 +174,7 @@ export async function reclassifyStatusRow(
 }
 
 /** Clears the `pending` flag of posting, salary or status rows whose effective date has arrived. */
-export async function activateDatedRows(db: Writer, kind: DatedKind, ids: string[]): Promise<void> {
+export async function activatePendingHistoryRows(db: Writer, kind: OfficialHistoryKind, ids: string[]): Promise<void> {
   if (ids.length === 0) return
   await db.updateTable(officialHistoryTables[kind]).set({pending: 0}).where('id', 'in', ids).execute()
 }

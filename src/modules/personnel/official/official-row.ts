@@ -1,12 +1,12 @@
 // Builds an official's database row from plain values, including its encrypted and calculated columns.
 
-import {blindIndex, type Keys, seal, unseal} from '#lib'
-import {buildNormalisedSearchText, nationalIdPurpose as purpose, sortKey, stripThousandsSeparators} from '#thai'
+import {blindIndex, decryptFieldText, encryptFieldText, type Keys} from '#lib'
+import {buildNormalisedSearchText, nationalIdEncryptionPurpose, sortKey, stripThousandsSeparators} from '#thai'
 import {retirementAge, retirementDay} from '../retirement/retirement.ts'
 import type {OfficialTable, PostingColumns} from '../tables.ts'
 import type {ParsedOfficial} from '../workbook/reading.ts'
 import {resolveOfficialStatus, toStoredOfficialStatus} from './official-status.ts'
-import {calculateOfficialBucket} from './search/index.ts'
+import {calculateOfficialSearchBucket} from './search/index.ts'
 
 /** What the register holds of an official besides the national id. Salary in satang a month. */
 export type OfficialValues = Omit<ParsedOfficial, 'nationalId'>
@@ -16,12 +16,13 @@ export type OfficialRow = OfficialTable & OfficialValues
 
 /** A keyed hash by which a national id can be found, but not read. */
 export const nationalIdIndex = (keys: Pick<Keys, 'index'>, nationalId: string): string =>
-  blindIndex(keys, purpose, nationalId)
+  blindIndex(keys, nationalIdEncryptionPurpose, nationalId)
 
 export const encryptNationalId = (keys: Pick<Keys, 'field'>, nationalId: string): string =>
-  seal(keys, purpose, nationalId)
+  encryptFieldText(keys, nationalIdEncryptionPurpose, nationalId)
 
-export const decryptNationalId = (keys: Pick<Keys, 'field'>, sealed: string): string => unseal(keys, purpose, sealed)
+export const decryptNationalId = (keys: Pick<Keys, 'field'>, sealed: string): string =>
+  decryptFieldText(keys, nationalIdEncryptionPurpose, sealed)
 
 /** The national id; null if its key is lost, as after a restore without keys. */
 export function tryDecryptNationalId(
@@ -58,7 +59,7 @@ export function deriveOfficialColumns(official: OfficialValues, formerNames: str
   return {
     sortKey: key,
     searchText: (sought + former).slice(0, maxSearchTextLength),
-    shelf: calculateOfficialBucket(key),
+    shelf: calculateOfficialSearchBucket(key),
     retiresOn: retirementDay(birthDate, retirementAge),
   }
 }

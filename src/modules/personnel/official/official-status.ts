@@ -22,7 +22,7 @@ export const onStudyLeave: OfficialStatus = 'ลาศึกษาต่อ'
  */
 export const inServiceFilter = 'in-service'
 /** The value of a list's status filter that selects all officials, including those who have left. */
-export const anyStatus = 'all'
+export const allStatusesFilterValue = 'all'
 
 /** The status of a suspended official, who keeps the position but does not work. */
 export const suspendedStatus: OfficialStatus = 'พักราชการ'
@@ -31,11 +31,11 @@ export const suspendedStatus: OfficialStatus = 'พักราชการ'
  * The status of an official who has left the service. The file is kept, but the official is no longer counted and does
  * not prevent a unit from being closed.
  */
-export const leftService: OfficialStatus = 'พ้นจากราชการ'
+export const leftServiceStatus: OfficialStatus = 'พ้นจากราชการ'
 
 /**
  * The status of an official who serves outside the province, before moving in or after moving out. It is stored as
- * `leftService` plus `isElsewhere`, so that one comparison finds current staff. Use `resolveOfficialStatus` to show a
+ * `leftServiceStatus` plus `isElsewhere`, so that one comparison finds current staff. Use `resolveOfficialStatus` to show a
  * status or count service.
  */
 export const servingElsewhereStatus: OfficialStatus = 'รับราชการที่อื่น'
@@ -43,18 +43,18 @@ export const servingElsewhereStatus: OfficialStatus = 'รับราชกา�
 export type StoredStatus = {status: string; isElsewhere?: number | null | undefined}
 
 export const resolveOfficialStatus = ({status, isElsewhere}: StoredStatus): OfficialStatus =>
-  status === leftService && isElsewhere === 1 ? servingElsewhereStatus : (status as OfficialStatus)
+  status === leftServiceStatus && isElsewhere === 1 ? servingElsewhereStatus : (status as OfficialStatus)
 
 export const toStoredOfficialStatus = (status: OfficialStatus): {status: OfficialStatus; isElsewhere: number | null} =>
-  status === servingElsewhereStatus ? {status: leftService, isElsewhere: 1} : {status, isElsewhere: null}
+  status === servingElsewhereStatus ? {status: leftServiceStatus, isElsewhere: 1} : {status, isElsewhere: null}
 
-export const departureStatuses = [servingElsewhereStatus, leftService] as const
+export const departureStatuses = [servingElsewhereStatus, leftServiceStatus] as const
 
 /** Whether a status means that the official has left the service or serves elsewhere. */
 export const isDepartedStatus = (status: string | null | undefined): boolean =>
-  status === leftService || status === servingElsewhereStatus
+  status === leftServiceStatus || status === servingElsewhereStatus
 
-export const offDutyStatuses: readonly string[] = [leftService, servingElsewhereStatus, suspendedStatus]
+export const offDutyStatuses: readonly string[] = [leftServiceStatus, servingElsewhereStatus, suspendedStatus]
 
 /**
  * Informal Thai terms for each status. A departure followed by a date is not matched, because that date may be in the
@@ -67,7 +67,7 @@ const informalStatusPatterns: readonly [RegExp, OfficialStatus][] = [
   ],
   [/^(?:ไป|มา)?ช่วยราชการ/, 'ช่วยราชการ'],
   [/^(?:ลา(?:ไป)?ศึกษา(?:ต่อ)?|ศึกษาต่อ|ลาเรียน)$/, 'ลาศึกษาต่อ'],
-  [/^(?:ลาออก|เกษียณ(?:อายุ(?:ราชการ)?)?|เสียชีวิต|ถึงแก่กรรม|(?:ไล่|ปลด|ให้)ออก|พ้นราชการ)(?:แล้ว)?$/, leftService],
+  [/^(?:ลาออก|เกษียณ(?:อายุ(?:ราชการ)?)?|เสียชีวิต|ถึงแก่กรรม|(?:ไล่|ปลด|ให้)ออก|พ้นราชการ)(?:แล้ว)?$/, leftServiceStatus],
   // Plain ย้าย or ย้ายไป ('moved') is not matched, because the move may be within the province.
   [
     /^(?:(?:ให้)?โอน(?:\/?ย้าย)?(?:ออก|ไป[^\d๐-๙]*)?|ย้าย(?:ออก(?:นอกจังหวัด)?|(?:ไป)?(?:ต่างจังหวัด|จังหวัดอื่น)))(?:แล้ว)?$/,

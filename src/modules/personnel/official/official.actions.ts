@@ -7,7 +7,7 @@ import {listOfficialFormConfirmations} from '../duplicate/namesake.ts'
 import {resolveSubmittedEducation} from '../entry/education.ts'
 import {validateAgainstAppliedOrders} from '../order/ordered-values.ts'
 import {createPositionResolver} from '../position/position-link.store.ts'
-import {keepsSamePosition, staffCategoryNumberKey} from '../position/position-link.ts'
+import {categoryAndPositionNumberKey, keepsSamePosition} from '../position/position-link.ts'
 import {validatePositionAvailable} from '../position/post-to-fill.ts'
 import {moveProbationEvaluations} from '../probation/evaluation.store.ts'
 import {findVisibleUnit, lockProvince} from '../unit/unit.store.ts'
@@ -20,7 +20,7 @@ import {
   planOfficialCorrection,
   readOfficialForm,
 } from './change/index.ts'
-import {insertOfficials, loadOfficialsByIdIndex} from './official-batch.store.ts'
+import {insertOfficials, loadOfficialsByBlindIndex} from './official-batch.store.ts'
 import {diffOfficialFields, loggedOfficialFields, toLoggedOfficialValue} from './official-correction.ts'
 import {
   findVisibleOfficial,
@@ -38,7 +38,7 @@ import {
   toPostingColumns,
   tryDecryptNationalId,
 } from './official-row.ts'
-import {leftService, servingElsewhereStatus, toStoredOfficialStatus} from './official-status.ts'
+import {leftServiceStatus, servingElsewhereStatus, toStoredOfficialStatus} from './official-status.ts'
 import {loadOverseers} from './overseer.store.ts'
 import {archiveProbationAndAbsence} from './rule-subject/rule-subject.past.store.ts'
 import {pickProbationAndAbsence} from './rule-subject/rule-subject.ts'
@@ -214,10 +214,10 @@ async function validatePositionVacant(
   steps: OfficialCorrectionPlan['steps'],
 ): Promise<Problem[]> {
   const posting = steps.find(({kind}) => kind === 'posting')
-  if (!posting || row.status === leftService) return []
+  if (!posting || row.status === leftServiceStatus) return []
   const {values, step} = posting
   const isSame =
-    staffCategoryNumberKey(values) === staffCategoryNumberKey(row) &&
+    categoryAndPositionNumberKey(values) === categoryAndPositionNumberKey(row) &&
     [null, row.positionId].includes(await resolvePositionId(tx, row, steps))
   return isSame ? [] : validatePositionAvailable(tx, {named: values, officialId: row.id, since: step.validFrom})
 }
@@ -267,7 +267,7 @@ async function validateNationalIdUnique(
   if (!nationalId) return []
   const index = nationalIdIndex(keys, nationalId)
   if (index === row?.nationalIdIndex) return []
-  const taken = (await loadOfficialsByIdIndex(db, [index])).size > 0
+  const taken = (await loadOfficialsByBlindIndex(db, [index])).size > 0
   return taken ? [{field: 'nationalId', message: {key: 'official.form.idTaken'}}] : []
 }
 

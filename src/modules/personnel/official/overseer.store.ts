@@ -2,7 +2,7 @@
 // who may sign on paper.
 import type {Reader, Role} from '#core'
 import {protectedRoles, selectUnexpiredMandates, toRoleMessages} from '#services/accounts'
-import {rankPositionForOffice} from '../office-holders.store.ts'
+import {scorePositionForSigningRole} from '../office-holders.store.ts'
 import type {PostingColumns} from '../tables.ts'
 import type {OfficialRow} from './official-row.ts'
 import {offDutyStatuses} from './official-status.ts'
@@ -61,7 +61,7 @@ export async function loadOverseers(db: Reader, day: string) {
     const unit = units.find(({id}) => id === post.unitId)
     const titles = [post.positionTitle ?? '', registered.get(post.positionId ?? null) ?? '']
     return topOffices.filter(
-      (office) => unit && titles.some((title) => rankPositionForOffice(office, unit, {...post, title}) > 0),
+      (office) => unit && titles.some((title) => scorePositionForSigningRole(office, unit, {...post, title}) > 0),
     )
   }
   const serves = ({status}: OfficialState) => !offDutyStatuses.includes(status)

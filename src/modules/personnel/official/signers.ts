@@ -1,7 +1,7 @@
 // Supplies officials to the checks on signatures that are recorded from paper.
 import type {Actor, Deps, Reader, Tx} from '#core'
 import {findOfficeHolderOn} from '#services/approvals'
-import {isSamePerson, noteSignature} from '#services/from-paper'
+import {isSamePerson, recordSignatureWithoutPageNotice} from '#services/from-paper'
 import type {Day} from '#thai'
 import {loadOfficialNames} from './official-records.store.ts'
 
@@ -31,5 +31,5 @@ export async function recordSuperiorSignature(tx: Tx, deps: Deps, act: string, f
   const holder = governor ? {...governor, office: 'governor' as const} : superior && {...superior, id: superiorId}
   const power = {holders: async () => [], concerned: await listOfficialIdsAndNames(tx.db, [officialId])}
   const paper = {doneOn, signer: holder?.name ?? null, paperNumber: null}
-  await noteSignature(tx, deps, act, {subjectId: id, unitId}, paper, {power, holder})
+  await recordSignatureWithoutPageNotice(tx, deps, act, {subjectId: id, unitId}, paper, {power, holder})
 }

@@ -4,7 +4,7 @@ import type {Day} from '#thai'
 import {atWorkStatus, onStudyLeave} from './official-status.ts'
 
 /** Returns the ids of the officials whose approved study leave covers a day. */
-export const readStudyingOfficials = cached(async (db: Reader, day: Day): Promise<ReadonlySet<string>> => {
+export const loadOfficialsOnStudyLeave = cached(async (db: Reader, day: Day): Promise<ReadonlySet<string>> => {
   const rows = await db
     .selectFrom('officialLeave')
     .select('officialId')

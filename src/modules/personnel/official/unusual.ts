@@ -5,8 +5,8 @@ import type {Day} from '#thai'
 import {type FormModel, type FormState, field} from '#web'
 import {checkboxFlag} from '#web/fields'
 import {type PositionLevel, type PositionType, salaryCeiling} from '../position/position-level.ts'
-import {splitTitleAndLevel, splitTitleIfLevelMatches} from '../workbook/position-vocabulary.ts'
-import {workbookMessage} from '../workbook/read-cell.ts'
+import {splitLevelFromPositionTitle, splitTitleAndLevel} from '../workbook/position-vocabulary.ts'
+import {buildWorkbookImportMessage} from '../workbook/read-cell.ts'
 import {checkSalaryPlausibility} from './implausible-salary.ts'
 
 type Values = {
@@ -43,7 +43,7 @@ function aboveCeiling({positionType: type, positionLevel: level, salary}: Values
   if (!type || !level || !salary) return null
   const ceiling = salaryCeiling(type, level, day)
   return ceiling !== null && salary > ceiling
-    ? workbookMessage('salary.aboveCeiling', {salary, ceiling, type, level})
+    ? buildWorkbookImportMessage('salary.aboveCeiling', {salary, ceiling, type, level})
     : null
 }
 
@@ -56,20 +56,20 @@ const suspectFactor = 2
 function checkSalaryJump(before: Values | null, {salary}: Values): Message | null {
   if (!before?.salary || !salary) return null
   const isFar = salary >= before.salary * suspectFactor || salary * suspectFactor <= before.salary
-  return isFar ? workbookMessage('salary.farFromBefore', {salary, before: before.salary}) : null
+  return isFar ? buildWorkbookImportMessage('salary.farFromBefore', {salary, before: before.salary}) : null
 }
 
 function checkLevelInTitle({positionTitle: title, positionLevel: level}: Values): Message | null {
   if (!title || !level) return null
   const inTitle = splitTitleAndLevel(title)
-  return inTitle && !splitTitleIfLevelMatches(title, level)
-    ? workbookMessage('positionTitle.otherLevel', {level: inTitle.level})
+  return inTitle && !splitLevelFromPositionTitle(title, level)
+    ? buildWorkbookImportMessage('positionTitle.otherLevel', {level: inTitle.level})
     : null
 }
 
 function formerName(before: Values | null, {firstName, surname}: Values): Message | null {
   const name = `${firstName} ${surname}`
-  return before?.formerNames?.split(' · ').includes(name) ? workbookMessage('surname.former', {name}) : null
+  return before?.formerNames?.split(' · ').includes(name) ? buildWorkbookImportMessage('surname.former', {name}) : null
 }
 
 /** The name of the checkbox with which a user confirms unusual values. */
@@ -84,12 +84,12 @@ export const isBrowserSubmission = (body: Record<string, unknown>): boolean => b
 /**
  * Returns the warnings about unusual values plus a request to confirm them, or an empty list if there are no warnings.
  */
-export const withConfirmationRequest = (unusual: readonly Problem[]): Problem[] =>
+export const appendUnusualValuesConfirmation = (unusual: readonly Problem[]): Problem[] =>
   unusual.length === 0
     ? []
     : [...unusual, {field: unusualConfirmationField, message: {key: 'official.form.confirmUnusual'}}]
 
-export const unusualConfirmationFields = {
+export const unusualValueConfirmationFields = {
   [unusualConfirmationField]: field.custom(
     {kind: 'checkbox', label: 'official.form.unusualConfirmed'},
     checkboxFlag().catch(false),

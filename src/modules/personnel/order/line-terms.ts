@@ -107,7 +107,7 @@ export async function buildCurrentOrderLineTerms(
  * Serialises the columns from which an order line's extra wording is built. The wording saved at submission is used
  * only while these columns are unchanged.
  */
-export const serializeOrderLineTermsSource = ({
+export const serializeOrderLineWordingInputs = ({
   details,
   toDepartment,
   toRegisterKeeper,
@@ -116,5 +116,5 @@ export const serializeOrderLineTermsSource = ({
 
 export function readSubmittedOrderLineTerms(line: OrderLineTable): OrderLineTerms {
   const {terms} = parseValuesBeforeOrder(line.eve ?? '{}')
-  return terms?.source === serializeOrderLineTermsSource(line) ? terms : belongingTerms(line, undefined)
+  return terms?.source === serializeOrderLineWordingInputs(line) ? terms : belongingTerms(line, undefined)
 }

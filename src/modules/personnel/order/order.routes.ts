@@ -4,10 +4,10 @@ import {buildAcceptAttribute} from '#lib/file-kinds'
 import {buildProposalForm, requestDocumentName} from '#services/approvals'
 import {
   buildDraftLinksNotice,
-  type OriginalInput,
+  editDocumentWordingPath,
   originalFields,
+  type SignedOriginalScanInput,
   showIssuedDocument,
-  wordingPath,
 } from '#services/documents'
 import {listFileViewsForUser} from '#services/files'
 import {
@@ -136,14 +136,17 @@ export function orderRoutes(router: Routes, deps: Deps): void {
 function wordingLinks({id, origin, state}: OrderTable, t: Translate) {
   if (origin !== 'own' || state !== 'draft') return null
   const callout = buildDraftLinksNotice(t, orderDocumentTemplate.name, id, `${orderPath(id)}/print`)
-  const memo = {text: t('order.propose.rewordMemo'), href: wordingPath(requestDocumentName(orderApprovalKindName), id)}
+  const memo = {
+    text: t('order.propose.rewordMemo'),
+    href: editDocumentWordingPath(requestDocumentName(orderApprovalKindName), id),
+  }
   return {...callout, items: [...callout.items, memo]}
 }
 
 async function issueQuestions(
   deps: Deps,
   order: OrderTable,
-  {manner, number, orderedOn, signerChanges}: Omit<OrderIssueInput, 'version'> & OriginalInput,
+  {manner, number, orderedOn, signerChanges}: Omit<OrderIssueInput, 'version'> & SignedOriginalScanInput,
 ): Promise<Message[]> {
   const {salaryRoundId, unitId} = order
   const register = {provinceId: unitId, code: orderRegisterCode}

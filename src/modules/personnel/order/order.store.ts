@@ -13,7 +13,7 @@ import {
 } from '#core'
 import {readSignatureLines} from '#services/documents'
 import type {Day} from '#thai'
-import {type DatedKind, officialHistoryTables} from '../official/official-file.store.ts'
+import {type OfficialHistoryKind, officialHistoryTables} from '../official/official-file.store.ts'
 import type {OfficialRow} from '../official/official-row.ts'
 import {disciplineKinds, formatOrderNumber, type OrderAction, orderPath, undoesAnotherOrder} from './order.ts'
 import type {OrderLineTable, OrderTable} from './tables.ts'
@@ -157,14 +157,14 @@ export const listOrdersDueToApply = (db: Reader, today: Day): Promise<OrderTable
 /**
  * The start dates of an official's latest posting, salary and status. A value is null if that start date is unknown.
  */
-export type LatestStartDates = Partial<Record<DatedKind, Day | null>>
+export type LatestOfficialHistoryStartDates = Partial<Record<OfficialHistoryKind, Day | null>>
 
 /**
  * Loads, for each official, the latest start date of their postings, salaries or statuses (as selected by `kinds`),
  * including future dates.
  */
-export async function loadLatestStartDates(db: Reader, ids: string[], kinds: readonly DatedKind[]) {
-  const found = new Map<string, LatestStartDates>()
+export async function loadLatestStartDates(db: Reader, ids: string[], kinds: readonly OfficialHistoryKind[]) {
+  const found = new Map<string, LatestOfficialHistoryStartDates>()
   for (const kind of kinds)
     await inBatches(ids, async (batch) => {
       const rows = await db

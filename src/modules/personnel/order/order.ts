@@ -3,11 +3,11 @@ import type {Translate} from '#core'
 import type {Message} from '#lib'
 import {formatDocumentNumber} from '#services/registers'
 import {addDays, type Day} from '#thai'
-import type {DatedKind} from '../official/official-file.store.ts'
+import type {OfficialHistoryKind} from '../official/official-file.store.ts'
 import {
   atWorkStatus,
   isDepartedStatus,
-  leftService,
+  leftServiceStatus,
   type OfficialStatus,
   servingElsewhereStatus,
   suspendedStatus,
@@ -85,7 +85,7 @@ export const resignationOrderActions: readonly OrderAction[] = ['resign']
  * For each action of a personnel order, the histories in the personnel file (posting, salary or status) to which it
  * adds a row.
  */
-export const historiesChangedByOrderAction: Readonly<Record<OrderAction, readonly DatedKind[]>> = {
+export const historiesChangedByOrderAction: Readonly<Record<OrderAction, readonly OfficialHistoryKind[]>> = {
   instate: ['posting', 'status', 'salary'],
   relocate: ['posting', 'salary'],
   transfer: ['posting', 'salary'],
@@ -122,13 +122,13 @@ export const statusAfterOrderAction: Partial<Record<OrderAction, OfficialStatus>
   'move-out': servingElsewhereStatus,
   'move-in': atWorkStatus,
   second: 'ช่วยราชการ',
-  'probation-failed': leftService,
-  resign: leftService,
-  retire: leftService,
-  'end-contract': leftService,
+  'probation-failed': leftServiceStatus,
+  resign: leftServiceStatus,
+  retire: leftServiceStatus,
+  'end-contract': leftServiceStatus,
   suspend: suspendedStatus,
-  'remove-pending': leftService,
-  'put-out': leftService,
+  'remove-pending': leftServiceStatus,
+  'put-out': leftServiceStatus,
   'bring-back': atWorkStatus,
   reinstate: atWorkStatus,
 }
@@ -143,7 +143,8 @@ export const listHistoriesChangedByOrderLine = ({
 }: {
   action: OrderAction
   toSalary: number | null
-}): DatedKind[] => historiesChangedByOrderAction[action].filter((kind) => kind !== 'salary' || toSalary !== null)
+}): OfficialHistoryKind[] =>
+  historiesChangedByOrderAction[action].filter((kind) => kind !== 'salary' || toSalary !== null)
 
 /** Whether this action ends an official's service here. */
 export const isDepartureAction = (action: OrderAction): boolean => isDepartedStatus(statusAfterOrderAction[action])

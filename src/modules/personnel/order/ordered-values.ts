@@ -3,7 +3,7 @@ import type {Reader} from '#core'
 import type {Problem} from '#lib'
 import type {OfficialCorrectionPlan} from '../official/change/index.ts'
 import {fieldsByDatedKind} from '../official/official-correction.ts'
-import type {DatedRows} from '../official/official-file.store.ts'
+import type {OfficialHistoryRows} from '../official/official-file.store.ts'
 import {type OfficialRow, type OfficialValues, readOfficialField} from '../official/official-row.ts'
 import {pickValuesSetByOrderLine} from './line-values.ts'
 import {type AppliedOrderLine, listAppliedOrderLines} from './list/list.store.ts'
@@ -37,7 +37,7 @@ export function findOrderThatSetValue(
 export async function validateAgainstAppliedOrders(
   db: Reader,
   row: OfficialRow,
-  rows: DatedRows,
+  rows: OfficialHistoryRows,
   steps: OfficialCorrectionPlan['steps'],
 ) {
   const replacing = steps.filter(({step}) => step.supersedes.length > 0)

@@ -14,14 +14,14 @@ import {
   replaceOutdatedRequest,
   submitForApproval,
 } from '#services/approvals'
-import {archiveIssuedDocument, attachSignedOriginal, type OriginalInput} from '#services/documents'
+import {archiveIssuedDocument, attachSignedOriginal, type SignedOriginalScanInput} from '#services/documents'
 import {issueRegisterNumber, orderRegisterCode} from '#services/registers'
 import {isSameName} from '#thai'
 import {isApprovedByDelegate} from './acting/acting.actions.ts'
 import {validateOrderBeforeIssue} from './effect/effect.ts'
 import {listOrdersInBatch, listOrdersSharingApproval} from './folder.store.ts'
-import {isSalaryAmendment, loadSalaryRoundHooks, parseIncreaseTerms} from './increase/increase.ts'
-import {buildCurrentOrderLineTerms, serializeOrderLineTermsSource} from './line-terms.ts'
+import {isSalaryAmendment, loadSalaryRoundHooks, parseSalaryIncreaseTerms} from './increase/increase.ts'
+import {buildCurrentOrderLineTerms, serializeOrderLineWordingInputs} from './line-terms.ts'
 import {assertOrderIssuable, attachOrderScan, lockDraftOrder, putOrderInForce} from './order.actions.ts'
 import type {OrderIssueInput} from './order.fields.ts'
 import {
@@ -71,7 +71,7 @@ async function proposeFolder(
       const terms = await buildCurrentOrderLineTerms(deps, tx.db, order, lines)
       await freezeValuesBeforeOrder(tx.db, lines, order, (line) => ({
         ...terms.get(line.id),
-        source: serializeOrderLineTermsSource(line),
+        source: serializeOrderLineWordingInputs(line),
       }))
     }
     const warned = await withRoundWarnings(tx, deps, order)
@@ -94,7 +94,7 @@ async function withRoundWarnings({db}: Tx, deps: Deps, order: OrderTable): Promi
   if (!order.terms || !order.salaryRoundId || isSalaryAmendment(order)) return {}
   const messages = await (await loadSalaryRoundHooks(deps)).questions(db, order.salaryRoundId)
   const warnings = messages.map(({key, values}) => translator('th')(key, values)).join(' ')
-  return {terms: JSON.stringify({...parseIncreaseTerms(order), warnings})}
+  return {terms: JSON.stringify({...parseSalaryIncreaseTerms(order), warnings})}
 }
 
 async function lockFolder(tx: Tx, id: string): Promise<OrderTable[]> {
@@ -221,7 +221,7 @@ export async function resubmitOrder(tx: Tx, deps: Deps, id: string, route: Appro
  * The input for issuing an order. `together` also issues the rest of its folder with consecutive numbers. `asSigned`
  * issues it as signed on paper, despite later changes to the records.
  */
-type Input = OrderIssueInput & OriginalInput & {together?: boolean; asSigned?: boolean}
+type Input = OrderIssueInput & SignedOriginalScanInput & {together?: boolean; asSigned?: boolean}
 
 /** Numbers an approved order, which puts it in force. It is applied when its day has come. */
 export async function issueOrder(tx: Tx, deps: Deps, id: string, input: Input): Promise<void> {
@@ -259,7 +259,7 @@ export async function issueOrder(tx: Tx, deps: Deps, id: string, input: Input): 
 
 async function numberOrder(tx: Tx, deps: Deps, order: OrderTable, input: Input, number: number): Promise<void> {
   const {manner, reason, orderedOn, signedByName, signedByPost} = input
-  for (const id of parseIncreaseTerms(order)?.waitsFor ?? []) {
+  for (const id of parseSalaryIncreaseTerms(order)?.waitsFor ?? []) {
     const {state, subject = ''} = (await orderById(tx.db, id)) ?? {}
     if (state !== 'in-force' && state !== 'applied') throw invalidField('', 'order.problem.waitsFor', {subject})
   }

@@ -3,7 +3,7 @@
 import type {Reader, Translate} from '#core'
 import {addDays} from '#thai'
 import {loadDatedRowsInForce} from '../official/moment/moment.store.ts'
-import {leftService} from '../official/official-status.ts'
+import {leftServiceStatus} from '../official/official-status.ts'
 import {listOrderLines} from './order.store.ts'
 import type {OrderTable} from './tables.ts'
 
@@ -18,7 +18,7 @@ export async function findReinstatementIds(db: Reader, orders: readonly OrderTab
     const ids = lines.map(({officialId}) => officialId)
     const before = await loadDatedRowsInForce(db, 'officialStatus', ids, addDays(order.effectiveOn, -1))
     const returning = lines.filter(
-      ({officialId, action}) => action === 'instate' && before.get(officialId)?.status === leftService,
+      ({officialId, action}) => action === 'instate' && before.get(officialId)?.status === leftServiceStatus,
     )
     for (const {id} of returning) found.add(id)
     if (lines.length > 0 && returning.length === lines.length) found.add(order.id)

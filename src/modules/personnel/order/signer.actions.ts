@@ -12,14 +12,14 @@ import {
 import {filesOfRecord} from '#services/files'
 import {
   buildRecordingContext,
-  type DocumentInterests,
+  type DocumentInterestedParties,
   hasInterestInDocument,
   identifySigner,
   isSamePerson,
-  noteSignature,
   type OnPaperHandler,
   type PersonIdentity,
-  type RecordingContext,
+  recordSignatureWithoutPageNotice,
+  type SignerCheckContext,
   type SigningPolicy,
   withdrawSignatures,
 } from '#services/from-paper'
@@ -53,7 +53,7 @@ async function peopleIn(db: Reader, order: OrderTable) {
  * that the budget pool's table sets.
  */
 async function ownIncreasesMatchTables(
-  typing: RecordingContext,
+  typing: SignerCheckContext,
   order: OrderTable,
   own: readonly OrderLineTable[],
 ): Promise<boolean> {
@@ -85,7 +85,10 @@ export async function orderConcernsPerson(
  * Determines who has a personal interest in an order, for the signature checks. The governor may sign an order that
  * gives the governor an additional duty, because it confers no new authority.
  */
-export async function loadOrderInterestedParties(typing: RecordingContext, id: string): Promise<DocumentInterests> {
+export async function loadOrderInterestedParties(
+  typing: SignerCheckContext,
+  id: string,
+): Promise<DocumentInterestedParties> {
   const {db, clock} = typing
   const order = await orderById(db, id)
   if (!order) return {}
@@ -139,7 +142,7 @@ export async function assertNotSelfApproved({db, actor}: Tx, order: OrderTable, 
  * for any agency is accepted.
  */
 export const buildProvincialOrderSigningPolicy = (
-  typing: RecordingContext,
+  typing: SignerCheckContext,
   unitId: string,
   concernedUnits: string[] | 'any' = 'any',
 ): SigningPolicy =>
@@ -149,7 +152,7 @@ export const buildProvincialOrderSigningPolicy = (
  * Describes who may sign this order. The signer of another authority's order need not hold a recorded office, because
  * the register does not know whom that authority authorises.
  */
-async function loadSigningAuthority(typing: RecordingContext, order: OrderTable): Promise<SigningPolicy> {
+async function loadSigningAuthority(typing: SignerCheckContext, order: OrderTable): Promise<SigningPolicy> {
   const {id, unitId, issuer, orderedBy, signedByPost} = order
   const province = normalisePersonName((await loadUnitDirectoryOnDate(typing.db)).get(unitId)?.name ?? '')
   const isOutside =
@@ -193,8 +196,8 @@ async function buildVerificationContent(
   {db}: Tx,
   {modules}: Deps,
   order: OrderTable,
-  stake: DocumentInterests,
-): Promise<DocumentInterests> {
+  stake: DocumentInterestedParties,
+): Promise<DocumentInterestedParties> {
   const drawn = await (await loadApprovalKinds(modules)).get(orderApprovalKindName)?.draw(db, order.id)
   const blocks =
     (order.terms ? drawn?.document.attached : drawn?.document.blocks)?.filter(({kind}) => kind === 'table') ?? []
@@ -218,7 +221,7 @@ export async function recordOrderSignature(tx: Tx, deps: Deps, order: OrderTable
   const power = await loadSigningAuthority(buildRecordingContext(tx, deps), order)
   const paper = {doneOn: order.orderedOn ?? tx.today, signer: order.signedByName, paperNumber: null}
   await withdrawSignatures(tx, on)
-  await noteSignature(tx, deps, 'order-signed', on, paper, {
+  await recordSignatureWithoutPageNotice(tx, deps, 'order-signed', on, paper, {
     power: {
       ...power,
       ...(hasInterestInDocument(tx.actor, power) && (await buildVerificationContent(tx, deps, order, power))),

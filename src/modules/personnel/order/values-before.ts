@@ -1,11 +1,11 @@
 import {z} from 'zod'
-import {frozenJsonReader} from '#lib'
+import {createImmutableJsonReader} from '#lib'
 
 /**
  * Parses the JSON snapshot stored with a line of a personnel order: the official's position and salary on the day
  * before the order takes effect, and the line's extra wording. Unknown values are absent.
  */
-export const parseValuesBeforeOrder = frozenJsonReader(
+export const parseValuesBeforeOrder = createImmutableJsonReader(
   'frozen eve',
   z
     .object({

@@ -3,7 +3,7 @@ import type {Deps, Tx} from '#core'
 import {idPattern, type Keys} from '#lib'
 import {copyFiles, filesOfRecord} from '#services/files'
 import {type Ctx, parseQueryParams, translatorFor} from '#web'
-import {type EntryKind, getEntrySubject} from '../entry/entry-kind.ts'
+import {type EntryKind, getEntryPermissionSubject} from '../entry/entry-kind.ts'
 import type {RequestedCorrection} from '../requested-correction.ts'
 import {parseRequestedValues} from './correction-request.ts'
 import {findCorrectionRequest} from './owner.store.ts'
@@ -50,5 +50,9 @@ export async function copyCorrectionRequestEvidence(
   const request = await findCorrectionRequest(tx.db, tx.ability, requestId)
   if (request?.about !== kind.name) return
   const files = await filesOfRecord(tx.db, 'CorrectionRequest', requestId)
-  await copyFiles(tx, keys, files, {subject: getEntrySubject(kind), subjectId: entryId, unitId: request.unitId})
+  await copyFiles(tx, keys, files, {
+    subject: getEntryPermissionSubject(kind),
+    subjectId: entryId,
+    unitId: request.unitId,
+  })
 }

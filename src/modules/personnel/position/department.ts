@@ -1,6 +1,6 @@
 // Groups units by department (กรม), within which position numbers are assigned. A unit records only its ministry, so
 // its department is inferred from its name.
-import {isGroup, type Unit} from '../unit/unit.ts'
+import {isSubunitWithinOffice, type Unit} from '../unit/unit.ts'
 
 /**
  * Maps each unit id to a key shared by all units of one department. A group follows its office, and offices of one
@@ -9,7 +9,7 @@ import {isGroup, type Unit} from '../unit/unit.ts'
 export function mapUnitsToDepartments(units: readonly Unit[]): Map<string, string> {
   const byId = new Map(units.map((unit) => [unit.id, unit]))
   const keyOf = (unit: Unit): string => {
-    const above = isGroup(unit) && byId.get(unit.parentId ?? '')
+    const above = isSubunitWithinOffice(unit) && byId.get(unit.parentId ?? '')
     if (above) return keyOf(above)
     if (unit.kind === 'province' || unit.kind === 'provincial-office') return 'province'
     return `${unit.ministry} ${unit.name.replace('ที่ว่าการ', 'ที่ทำการปกครอง').replace(/\s*(จังหวัด|อำเภอ).*/, '')}`

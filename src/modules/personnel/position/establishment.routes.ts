@@ -2,7 +2,7 @@ import {canSome, type Deps, translator} from '#core'
 import {notFound} from '#lib'
 import type {ExportCellValue} from '#lib/sheets'
 import {showDocument} from '#services/documents'
-import {listRoutes, type Sheet} from '#services/lists'
+import {listRoutes, type SpreadsheetExport} from '#services/lists'
 import {type Ctx, getPageReader, parseQueryParams, type Routes, translatorFor, withQuery} from '#web'
 import {listUnitAndSubunitIds} from '../official/list/list.ts'
 import {personnelTypes} from '../official/official.ts'
@@ -22,7 +22,7 @@ import {establishmentPath} from './establishment.ts'
 /** The establishment table, whose rows the page and the exported workbook share. */
 type Table = ReturnType<typeof buildEstablishmentTable>
 
-function establishmentSheet({items}: Table, unitId: string, {t}: EstablishmentLocale): Sheet {
+function establishmentSheet({items}: Table, unitId: string, {t}: EstablishmentLocale): SpreadsheetExport {
   const head = ['unit', 'kind', 'type', 'levels', 'posts', 'occupied', 'vacant', 'frozen', 'openPosts'] as const
   async function* rows(): AsyncGenerator<ExportCellValue[], undefined> {
     for (const {unit, lines, open} of items)
@@ -94,7 +94,7 @@ async function filtersOf(ctx: Ctx, deps: Deps) {
   }
 }
 
-async function sheetOf(ctx: Ctx, deps: Deps): Promise<Sheet> {
+async function sheetOf(ctx: Ctx, deps: Deps): Promise<SpreadsheetExport> {
   const read = await readTable(ctx, deps)
   const locale = getPageReader(ctx, deps)
   const unitId = resolveExportUnitId(read.directory, read.filter.unit)

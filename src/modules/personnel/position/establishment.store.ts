@@ -2,7 +2,7 @@
 import {sql} from 'kysely'
 import {type Ability, cachedRows, type Reader, visible} from '#core'
 import type {Day} from '#thai'
-import {leftService} from '../official/official-status.ts'
+import {leftServiceStatus} from '../official/official-status.ts'
 import type {EstablishmentRow} from './establishment.ts'
 import {positionOccupiedCondition} from './position-list.store.ts'
 
@@ -53,7 +53,7 @@ const vacantSinceSql = (today: Day) => {
     where said.official_id = held.official_id and ${later}
     and (said.position_id is null or said.position_id <> held.position_id))`
   const left = sql`(select min(said.valid_from) from official_status said
-    where said.official_id = held.official_id and ${later} and said.status = ${leftService})`
+    where said.official_id = held.official_id and ${later} and said.status = ${leftServiceStatus})`
   return sql<Day | null>`case when counted.open_id is null then null else (
     select max(case when coalesce(${elsewhere}, '9') < coalesce(${left}, '9') then ${elsewhere} else ${left} end)
     from official_posting held where held.position_id = counted.open_id and held.superseded_at is null) end`

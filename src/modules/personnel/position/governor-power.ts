@@ -1,5 +1,5 @@
 // The governor's authority over the holder of a position in appointment, promotion, salary and discipline.
-import type {Administration} from './position.ts'
+import type {AdministrationType} from './position.ts'
 
 /**
  * The extent of the governor's authority. `orders`: the governor decides. `delegated`: the department decides, unless
@@ -15,7 +15,7 @@ type Post = {
   kind: string
   positionType: string | null
   level: string | null
-  administration: Administration | string | null
+  administration: AdministrationType | string | null
 }
 
 const informedOnly: GovernorPower = {appointment: 'told', promotion: 'told', salary: 'told', discipline: 'told'}

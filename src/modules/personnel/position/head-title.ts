@@ -1,7 +1,7 @@
 // Derives the title of a unit's head, as used in letters and signature blocks.
 import {rankManagerialPosition} from '../official/tenure/index.ts'
 
-export type TitledPosition = {title: string; positionType: string | null; positionLevel: string | null}
+export type PositionTitleAndLevel = {title: string; positionType: string | null; positionLevel: string | null}
 
 /** Heads whose title follows from the beginning of their unit's name. */
 const byName: [unit: RegExp, title: string][] = [
@@ -39,7 +39,7 @@ function appendPlaceName(title: string, unit: string): string {
 }
 
 /** Scores how likely a position is to be that of the unit's head; 0 means that it cannot be. */
-export function scoreUnitHeadPosition(unit: string, post: TitledPosition): number {
+export function scoreUnitHeadPosition(unit: string, post: PositionTitleAndLevel): number {
   const title = extractOfficeTitle(post.title)
   const isNamedAfter = area.test(title) && unit.includes(title)
   return title === '' || nonHeadTitlePattern.test(title) ? 0 : rankManagerialPosition(post) + (isNamedAfter ? 0.5 : 0)
@@ -50,7 +50,7 @@ export function scoreUnitHeadPosition(unit: string, post: TitledPosition): numbe
  * unit is named, such as `สถิติจังหวัด` (provincial statistician). Falls back on the unit's name, and returns null if
  * that gives no title either.
  */
-export function deriveUnitHeadTitle(unit: string, posts: readonly TitledPosition[]): string | null {
+export function deriveUnitHeadTitle(unit: string, posts: readonly PositionTitleAndLevel[]): string | null {
   const [head] = posts
     .map((post) => ({title: extractOfficeTitle(post.title), rank: scoreUnitHeadPosition(unit, post)}))
     .filter(({rank}) => rank > 0)

@@ -1,6 +1,6 @@
 // Works out who held a post and when, from the dated postings and statuses of officials.
 import type {Day} from '#thai'
-import {leftService} from '../official/official-status.ts'
+import {leftServiceStatus} from '../official/official-status.ts'
 
 /**
  * A period in which an official held a position. `from` is null if the start date is unknown. `to` is the day after the
@@ -30,7 +30,7 @@ export function listPositionHoldings(
   const days = [...new Set([...posted, ...stated].map(({validFrom}) => validFrom ?? ''))].sort()
   const found: PositionHolding[] = []
   for (const day of days) {
-    const left = rowInForceOn(stated, day)?.status === leftService
+    const left = rowInForceOn(stated, day)?.status === leftServiceStatus
     const positionId = left ? null : (rowInForceOn(posted, day)?.positionId ?? null)
     const last = found.at(-1)
     if (last?.to === null) {

@@ -1,5 +1,5 @@
 import {type Ability, can, type Reader} from '#core'
-import {leftService} from '../official/official-status.ts'
+import {leftServiceStatus} from '../official/official-status.ts'
 import {allUnits} from '../unit/unit.store.ts'
 import {unitDirectory} from '../unit/unit-directory.ts'
 import {mapUnitsToDepartments} from './department.ts'
@@ -10,7 +10,7 @@ const withoutPost = (db: Reader) =>
     .where('positionId', 'is', null)
     .where('positionNumber', 'is not', null)
     // Seconded officials are excluded, because their position belongs to their home office.
-    .where('status', 'not in', [leftService, 'ช่วยราชการ'])
+    .where('status', 'not in', [leftServiceStatus, 'ช่วยราชการ'])
 
 /**
  * Counts the officials whose position number is missing from the position register, in the units whose positions the

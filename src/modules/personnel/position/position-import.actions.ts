@@ -1,7 +1,13 @@
 // Reads a table of posts and applies it to the register.
 import {type Caller, can, canSome, type Deps, isDuplicateKeyError, type Tx, transact} from '#core'
 import {conflict, forbidden, readJson} from '#lib'
-import {buildVocabulary, type Column, type ImportTableDefinition, isBlankOrDash, type Vocabulary} from '#lib/tables'
+import {
+  buildVocabulary,
+  type Column,
+  type ColumnAllowedValues,
+  type ImportTableDefinition,
+  isBlankOrDash,
+} from '#lib/tables'
 import {addRowNote, type ImportHandler, listExportedHeadings, type UploadReference} from '#services/imports'
 import {isJobActive, type JobRunner, loadJobProgress, scheduleJob} from '#services/jobs'
 import {addYears, type Day} from '#thai'
@@ -13,12 +19,12 @@ import {alternativePersonnelHeadings} from '../workbook/officials-form.ts'
 import {
   mayHaveLevel,
   positionLevelVocabulary,
-  positionTypeVocabulary,
+  positionTypeAllowedValues,
   splitTitleAndLevel,
-  staffCategoryVocabulary,
+  staffCategoryAllowedValues,
 } from '../workbook/position-vocabulary.ts'
 import type {ImportUnit} from '../workbook/unit-lookup.ts'
-import {buildUnitVocabularies, toImportUnits} from '../workbook/unit-vocabulary.ts'
+import {buildUnitColumnAllowedValues, toImportUnits} from '../workbook/unit-vocabulary.ts'
 import {addPositions} from './position.actions.ts'
 import {buildNewPositionRow} from './position.ts'
 import {loadPositionsByKey, loadUsedPositionKeys, positionImports} from './position-import.store.ts'
@@ -84,7 +90,7 @@ const administrations = buildVocabulary('administration', [
  * Recognises the values of the administration column. The 'unknown' label that Mukda's own export writes is read as
  * empty.
  */
-const administrationLabels: Vocabulary = {
+const administrationLabels: ColumnAllowedValues = {
   ...administrations,
   read: (text, within) =>
     listExportedHeadings('position.administration.unknown').includes(text) ? '' : administrations.read(text, within),
@@ -107,7 +113,7 @@ export function buildPositionImportFormat(
   units: readonly ImportUnit[],
   today: Day,
 ): ImportTableDefinition<ParsedPositionField> {
-  const {unit, group} = buildUnitVocabularies(units)
+  const {unit, group} = buildUnitColumnAllowedValues(units)
   const applies: Column<ParsedPositionField>['applies'] = ({kind}) => mayHaveLevel(kind)
   const level = {within: 'positionType', applies} as const
   return {
@@ -125,14 +131,14 @@ export function buildPositionImportFormat(
         between: true,
         holds: (text) => /^(?:กลุ่ม|ฝ่าย)/.test(text),
       },
-      column('kind', staffCategoryVocabulary, {also: alternativePersonnelHeadings.personnelType, between: true}),
+      column('kind', staffCategoryAllowedValues, {also: alternativePersonnelHeadings.personnelType, between: true}),
       column('number', 'code', {also: [...alternativePersonnelHeadings.positionNumber, 'เลขที่'], key: true}),
       column('title', 'term', {
         also: ['ตำแหน่ง', ...alternativePersonnelHeadings.positionTitle, 'สายงาน'],
         key: true,
         split: splitTitle,
       }),
-      column('positionType', positionTypeVocabulary, {
+      column('positionType', positionTypeAllowedValues, {
         also: alternativePersonnelHeadings.positionType,
         between: true,
         applies,

@@ -19,9 +19,9 @@ import {
   translatorFor,
 } from '#web'
 import {
+  buildListUploadPage,
   describeUnansweredQuestions,
   listUploadField,
-  listUploadPage,
   paginatePreviewRows,
   translateRowProblems,
 } from '../workbook/list-import.page.ts'
@@ -52,7 +52,7 @@ function sendPositionsPage(form: FormModel, t: Translate) {
     action: positionImportsPath,
     back: positionsPath,
   }
-  return listUploadPage(place, positionImportColumns, (field) => t(`positionImport.column.${field}`), form, t)
+  return buildListUploadPage(place, positionImportColumns, (field) => t(`positionImport.column.${field}`), form, t)
 }
 
 type ImportPageInput = {

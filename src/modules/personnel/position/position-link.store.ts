@@ -5,7 +5,7 @@ import {toIdentifierComparisonKey} from '#thai'
 import {allUnits} from '../unit/unit.store.ts'
 import {mapUnitsToDepartments} from './department.ts'
 import {positionNumberSortKey} from './position.ts'
-import {type PositionReference, positionTitlesMatch, staffCategoryNumberKey} from './position-link.ts'
+import {categoryAndPositionNumberKey, type PositionReference, positionTitlesMatch} from './position-link.ts'
 import type {PositionTable} from './tables.ts'
 
 const columns = ['id', 'kind', 'number', 'title', 'unitId', 'ministry', 'department', 'abolishedOn'] as const
@@ -47,12 +47,12 @@ export async function loadPositionCandidates(
   )
   if (posts.length === 0) return () => ({own: [], others: []})
   const byNumber = Map.groupBy(posts, ({kind, number}) =>
-    staffCategoryNumberKey({personnelType: kind, positionNumber: number}),
+    categoryAndPositionNumberKey({personnelType: kind, positionNumber: number}),
   )
   const units = await allUnits(db)
   const departments = mapUnitsToDepartments(units)
   const ministries = new Map(units.map(({id, ministry}) => [id, ministry]))
-  const same = (one: PositionReference) => byNumber.get(staffCategoryNumberKey(one)) ?? []
+  const same = (one: PositionReference) => byNumber.get(categoryAndPositionNumberKey(one)) ?? []
   const near = (one: PositionReference) =>
     same(one).filter(({id, unitId}) => id === one.positionId || departments.get(unitId) === departments.get(one.unitId))
   const farther = (one: PositionReference) =>

@@ -25,7 +25,7 @@ export type PositionReference = {
 type Numbered = Pick<PositionReference, 'personnelType' | 'positionNumber'>
 
 /** Builds a key from the staff category and position number, because each category has its own numbering. */
-export const staffCategoryNumberKey = ({personnelType, positionNumber}: Numbered): string =>
+export const categoryAndPositionNumberKey = ({personnelType, positionNumber}: Numbered): string =>
   `${personnelType} ${toIdentifierComparisonKey(positionNumber ?? '')}`
 
 const levelAtEnd = new RegExp(`(ระดับ)?(${positionLevels.join('|')})$`)
@@ -41,7 +41,7 @@ export const positionTitlesMatch = (one: string | null, other: string | null): b
  */
 export const keepsSamePosition = (current: PositionReference, next: PositionReference): boolean =>
   Boolean(current.positionId) &&
-  staffCategoryNumberKey(current) === staffCategoryNumberKey(next) &&
+  categoryAndPositionNumberKey(current) === categoryAndPositionNumberKey(next) &&
   positionTitlesMatch(current.positionTitle ?? '', next.positionTitle)
 
 /** Whether the post must be looked up again. */

@@ -1,7 +1,7 @@
 import {type ExpressionBuilder, sql} from 'kysely'
 import {type Ability, cachedRows, columnContains, type Database, type Reader, visible} from '#core'
 import {buildNormalisedSearchText, compareThaiText, stripThousandsSeparators} from '#thai'
-import {leftService} from '../official/official-status.ts'
+import {leftServiceStatus} from '../official/official-status.ts'
 import type {KeysetCursor, PositionFilter} from './position-list.ts'
 
 /** `units` limits the list to these units, null for all. */
@@ -14,7 +14,7 @@ export const positionOccupiedCondition = (where: ExpressionBuilder<Database, 'po
       .selectFrom('official')
       .select('official.id')
       .whereRef('official.positionId', '=', 'position.id')
-      .where('official.status', '<>', leftService),
+      .where('official.status', '<>', leftServiceStatus),
   )
 
 /** The posts that match the filter, without abolished ones. */

@@ -8,7 +8,7 @@ import {
   insertInitialPositionStates,
   insertPositionState,
   linkPositionHolders,
-  listPositionStates,
+  listPositionHistoryRows,
   loadLatestPositionState,
   loadPositionHoldings,
   positions,
@@ -137,7 +137,7 @@ export const positionChangeCorrection = positions.correction({
   action: 'edit',
   async apply(tx, row, {manner, since, reason}: LatestChangeInput) {
     const last = await loadLatestPositionState(tx.db, row.id)
-    const [, previous] = await listPositionStates(tx.db, row.id)
+    const [, previous] = await listPositionHistoryRows(tx.db, row.id)
     const recorded = {reason, now: tx.now, by: tx.actor.name, replaces: last.id}
     const more = {reason, before: {since: last.validFrom}}
     if (manner === 'redate' && since !== null) {

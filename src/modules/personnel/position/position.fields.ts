@@ -1,19 +1,19 @@
 import type {Problem} from '#lib'
-import {field, type Input, plainOptions, type VersionedInput} from '#web'
+import {field, type Input, toUntranslatedOptions, type VersionedInput} from '#web'
 import {buildFieldError, choice, optionalChoice, requiredIdentifierNumber} from '#web/fields'
 import {changeOrCorrectionOptions} from '../fields.ts'
 import {civilServant, personnelTypes} from '../official/official.ts'
-import {administrations} from './position.ts'
+import {administrationLevels} from './position.ts'
 import {isLevelOfPositionType, levelRank, positionLevels, positionTypes} from './position-level.ts'
 
 const oneOf = <V extends string>(values: readonly V[], extras: {help?: true} = {}) =>
   field.custom(
-    {kind: 'select', options: plainOptions(values), optional: true, width: 'medium', ...extras},
+    {kind: 'select', options: toUntranslatedOptions(values), optional: true, width: 'medium', ...extras},
     optionalChoice(values),
   )
 
 const positionFields = {
-  kind: field.custom({kind: 'radios', options: plainOptions(personnelTypes)}, choice(personnelTypes)),
+  kind: field.custom({kind: 'radios', options: toUntranslatedOptions(personnelTypes)}, choice(personnelTypes)),
   number: field.withSchema(field.text(60, {width: 'medium'}), requiredIdentifierNumber(60)),
   title: field.text(255),
   positionType: oneOf(positionTypes, {help: true}),
@@ -22,7 +22,7 @@ const positionFields = {
   unitId: field.reference({help: true}),
   ministry: field.text(255),
   department: field.text(60, {help: true}),
-  administration: field.select(administrations, 'position.administration', {
+  administration: field.select(administrationLevels, 'position.administration', {
     help: true,
     blank: 'position.administration.unknown',
     optional: true,

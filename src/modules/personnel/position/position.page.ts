@@ -1,11 +1,11 @@
 import {type Caller, can, type Deps, type Translate, translator} from '#core'
 import {type RecordTimeline, toHistoryViewModel} from '#services/history'
 import {formatDay, fullName, type Lang} from '#thai'
-import {fact, type PageReader, type Panel, pageHead} from '#web'
+import {fact, type PageViewerContext, type Panel, pageHead} from '#web'
 import {listOfficialEntries} from '../entry/entry.store.ts'
 import {officialPath} from '../official/official.ts'
 import type {OfficialRow} from '../official/official-row.ts'
-import {leftService} from '../official/official-status.ts'
+import {leftServiceStatus} from '../official/official-status.ts'
 import {unitsPath} from '../unit/unit.ts'
 import {type UnitDirectory, unitDirectory} from '../unit/unit-directory.ts'
 import {
@@ -34,7 +34,7 @@ type PositionPageData = {
 }
 
 /** The page of a post: its holder, its values, its history, and what the governor may do about its holder. */
-export function positionPage(read: PositionPageData, {ability, lang, today, t}: PageReader) {
+export function positionPage(read: PositionPageData, {ability, lang, today, t}: PageViewerContext) {
   const {row, holders, holdings, directory, states, history} = read
   const path = positionPath(row.id)
   const canEdit = row.abolishedOn === null && can(ability, 'edit', 'Position', row)
@@ -161,7 +161,7 @@ export async function officialPositionPanel(
   row: OfficialRow,
   lang: Lang,
 ): Promise<Panel[]> {
-  if (row.status === leftService || !can(ability, 'read', 'Official', row, 'enteredOn')) return []
+  if (row.status === leftServiceStatus || !can(ability, 'read', 'Official', row, 'enteredOn')) return []
   const t = translator(lang)
   const post = row.positionId === null ? undefined : await positions.one(db, ability, row.positionId)
   const directory = await unitDirectory(db)

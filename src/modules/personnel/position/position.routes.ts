@@ -2,7 +2,7 @@ import {can, canSome, type Deps, type Translate} from '#core'
 import {conflict, forbidden, notFound, orNotFound} from '#lib'
 import type {ExportCellValue} from '#lib/sheets'
 import {loadTimeline} from '#services/history'
-import {applyListSortAndGrouping, buildSortedOrGroupedExport, listRoutes, type Sheet} from '#services/lists'
+import {applyListSortAndGrouping, buildSortedOrGroupedExport, listRoutes, type SpreadsheetExport} from '#services/lists'
 import {fullName} from '#thai'
 import {
   type Ctx,
@@ -40,7 +40,7 @@ import {
 } from './position.fields.ts'
 import {displayedPositionFields, positionPage} from './position.page.ts'
 import {
-  listPositionStates,
+  listPositionHistoryRows,
   loadCurrentPositionHolders,
   loadLatestPositionState,
   loadPositionHoldings,
@@ -65,7 +65,7 @@ const batchSize = 500
 const columns = ['kind', ...displayedPositionFields] as const
 
 /** The list of posts as a workbook, with the same rows in the same order as on the page. */
-async function sheetOf(ctx: Ctx, deps: Deps): Promise<Sheet> {
+async function sheetOf(ctx: Ctx, deps: Deps): Promise<SpreadsheetExport> {
   const {caller} = ctx.state
   if (!canSome(caller.ability, 'read', 'Position')) throw notFound()
   const query = parseQueryParams(ctx)
@@ -280,7 +280,7 @@ async function showPosition(ctx: Ctx, deps: Deps): Promise<void> {
     holders: (await loadCurrentPositionHolders(deps.db, ability, [row.id])).get(row.id) ?? [],
     holdings,
     officials: await loadVisibleOfficialNames(deps.db, ability, ids),
-    states: await listPositionStates(deps.db, row.id),
+    states: await listPositionHistoryRows(deps.db, row.id),
     directory: await unitDirectory(deps.db),
     history: await loadTimeline(deps, caller, 'Position', row.id, lang),
   }

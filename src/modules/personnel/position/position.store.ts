@@ -4,7 +4,7 @@ import {
   type Action,
   cached,
   cachedQuery,
-  canOnMatchingRows,
+  canAccessAllMatchingRows,
   columnContains,
   entity,
   inBatches,
@@ -17,7 +17,7 @@ import {
 } from '#core'
 import {newId} from '#lib'
 import {buildNormalisedSearchText, type Day} from '#thai'
-import {leftService} from '../official/official-status.ts'
+import {leftServiceStatus} from '../official/official-status.ts'
 import {deriveUnitHeadTitle} from './head-title.ts'
 import {
   isPositionHeldOn,
@@ -55,7 +55,7 @@ const states = (db: Reader, positionId: string) =>
     .orderBy('id', 'desc')
 
 /** Lists the dated versions in a position's history, newest first, excluding versions that a correction replaced. */
-export const listPositionStates = (db: Reader, positionId: string): Promise<PositionStateTable[]> =>
+export const listPositionHistoryRows = (db: Reader, positionId: string): Promise<PositionStateTable[]> =>
   states(db, positionId).execute()
 
 export const loadLatestPositionState = (db: Reader, positionId: string): Promise<PositionStateTable> =>
@@ -210,7 +210,7 @@ const holderRows = cached((db, ids: string[]) =>
       .selectFrom('official')
       .select(['id', 'positionId', 'unitId', 'title', 'firstName', 'surname', 'positionLevel'])
       .where('positionId', 'in', batch)
-      .where('status', '<>', leftService)
+      .where('status', '<>', leftServiceStatus)
       .orderBy('sortKey'),
   ),
 )
@@ -224,7 +224,7 @@ export async function loadCurrentPositionHolders(db: Reader, ability: Ability, i
       id: official.id,
       positionId,
       unitId,
-      official: canOnMatchingRows(ability, 'read', 'Official', {id: official.id, unitId}) ? official : null,
+      official: canAccessAllMatchingRows(ability, 'read', 'Official', {id: official.id, unitId}) ? official : null,
     })),
     ({positionId}) => positionId ?? '',
   )
@@ -320,7 +320,7 @@ export async function loadUnitHeadTitle(db: Reader, unitId: string, unitName: st
     .select(['positionTitle', 'positionType', 'positionLevel'])
     .distinct()
     .where('unitId', '=', unitId)
-    .where('status', '<>', leftService)
+    .where('status', '<>', leftServiceStatus)
     .orderBy('positionTitle')
     .execute()
   return deriveUnitHeadTitle(

@@ -14,8 +14,8 @@ export const positionPath = (id: string): string => `${positionsPath}/${id}`
  * Whether a post belongs to the provincial administration (ส่วนภูมิภาค), or to the central one with its seat in the
  * province.
  */
-export const administrations = ['provincial', 'central'] as const
-export type Administration = (typeof administrations)[number]
+export const administrationLevels = ['provincial', 'central'] as const
+export type AdministrationType = (typeof administrationLevels)[number]
 
 /** The occupancy statuses of a position. `frozen` means that it is vacant and may not be filled for now. */
 export const positionOccupancyStatuses = ['occupied', 'vacant', 'frozen'] as const

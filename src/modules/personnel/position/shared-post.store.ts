@@ -1,10 +1,10 @@
 // Finds officials who have the same post number in one department, whether or not the post is in the register.
 import {sql} from 'kysely'
 import type {Reader} from '#core'
-import {leftService} from '../official/official-status.ts'
+import {leftServiceStatus} from '../official/official-status.ts'
 import {allUnits} from '../unit/unit.store.ts'
 import {mapUnitsToDepartments} from './department.ts'
-import {listPositionNumberSpellings, staffCategoryNumberKey} from './position-link.ts'
+import {categoryAndPositionNumberKey, listPositionNumberSpellings} from './position-link.ts'
 
 /**
  * An official who has a position number. `unitId` is the linked position's unit if there is one, because the official
@@ -19,7 +19,7 @@ export type PositionNumberHolder = {
 
 /** Builds a key that is equal for officials with the same department, staff category and position number. */
 export const departmentPositionKey = (holder: PositionNumberHolder, departments: ReadonlyMap<string, string>): string =>
-  `${departments.get(holder.unitId)} ${staffCategoryNumberKey(holder)}`
+  `${departments.get(holder.unitId)} ${categoryAndPositionNumberKey(holder)}`
 
 /**
  * Whether two officials with the same position number share a position. They do unless they are linked to different
@@ -37,7 +37,7 @@ const holders = (db: Reader) =>
     .selectFrom('official')
     .leftJoin('position', 'position.id', 'official.positionId')
     .select(['official.id', 'nationalIdIndex', 'personnelType', 'positionNumber', 'positionId', homeUnit.as('unitId')])
-    .where('status', '<>', leftService)
+    .where('status', '<>', leftServiceStatus)
 
 /** Lists the serving officials who have a position number in these units. */
 export const listPositionNumberHolders = (db: Reader, unitIds: string[]) =>

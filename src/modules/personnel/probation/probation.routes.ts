@@ -1,7 +1,7 @@
 import {type Ability, can, canSome, type Deps, type Translate} from '#core'
-import {isUnconfirmedCertainty} from '#core/rules'
+import {isLegalBasisUnconfirmed} from '#core/rules'
 import {notFound, pluckIds} from '#lib'
-import {applyListSortAndGrouping, buildSortedOrGroupedExport, listRoutes, type Sheet} from '#services/lists'
+import {applyListSortAndGrouping, buildSortedOrGroupedExport, listRoutes, type SpreadsheetExport} from '#services/lists'
 import {type Day, daysBetween, formatMonth, fullName, type Lang} from '#thai'
 import {type Ctx, pageHead, parseQueryParams, type Routes, translatorFor, withQuery} from '#web'
 import {type DateCursor, decodeDateCursor, encodeDateCursor} from '../date-cursor.ts'
@@ -185,13 +185,13 @@ function countByUnit(all: readonly ProbationListItem[], {filter, directory}: Pag
 /** Describes the legal basis of the due dates and how certain it is. */
 const describeLaw = ({law: {firstMonths, all}, t}: PageContext) => ({
   citation: all.instrument,
-  certainty: isUnconfirmedCertainty(all.certainty) ? t(`rules.certainty.${all.certainty}`) : null,
+  certainty: isLegalBasisUnconfirmed(all.certainty) ? t(`rules.certainty.${all.certainty}`) : null,
   first: t('personnel.probation.firstMonths', {count: firstMonths}),
   href: all.href,
 })
 
 /** The probation calendar as a workbook, limited to what the reader may export. */
-async function sheetOf(ctx: Ctx, deps: Deps): Promise<Sheet> {
+async function sheetOf(ctx: Ctx, deps: Deps): Promise<SpreadsheetExport> {
   const {all, filter, source, readingOf} = await readAll(ctx, deps, 'export')
   return buildSortedOrGroupedExport(source, {query: parseQueryParams(ctx), lang: ctx.state.lang}, async (arranged) => {
     const rows = arranged ?? filterByTab(all, filter.tab)
@@ -199,7 +199,7 @@ async function sheetOf(ctx: Ctx, deps: Deps): Promise<Sheet> {
   })
 }
 
-function probationsSheet(rows: readonly ProbationListItem[], reading: PageContext): Sheet {
+function probationsSheet(rows: readonly ProbationListItem[], reading: PageContext): SpreadsheetExport {
   const {ability, filter, directory, today, t} = reading
   const of = (name: string) => t(`personnel.official.${name}`)
   const head = (name: string) => t(`personnel.probation.head.${name}`)

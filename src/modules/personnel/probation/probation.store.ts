@@ -1,7 +1,7 @@
 import {type SqlBool, sql} from 'kysely'
 import {type Ability, cachedQuery, cachedRows, type Reader, type SqlCondition, visible, withoutIndex} from '#core'
 import {civilServant} from '../official/official.ts'
-import {leftService} from '../official/official-status.ts'
+import {leftServiceStatus} from '../official/official-status.ts'
 
 /**
  * The query of the probation list. A null `units` means all units. `may` selects the officials whom the user may read,
@@ -20,7 +20,7 @@ const selectProbationers = (db: Reader, rows: SqlCondition) =>
     .selectFrom('official')
     .where('onProbationSince', 'is not', null)
     .where('personnelType', '=', civilServant)
-    .where('status', '<>', leftService)
+    .where('status', '<>', leftServiceStatus)
     .where(withoutIndex(rows))
 
 const countByProgress = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>

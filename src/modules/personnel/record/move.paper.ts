@@ -12,8 +12,8 @@ import {
   halfYearLeaveColumns,
   leaveYearColumns,
 } from '../leave/people.page.ts'
-import {loadLeavePeople} from '../leave/person.store.ts'
-import {calculatePersonHalfYearLeave, type LeavePerson, listLeaveInFiscalYear} from '../leave/person.ts'
+import {loadOfficialLeaveProfiles} from '../leave/person.store.ts'
+import {calculatePersonHalfYearLeave, listLeaveInFiscalYear, type OfficialLeaveProfile} from '../leave/person.ts'
 import {findOngoingServiceBreak} from '../official/tenure/index.ts'
 import type {PersonnelFileOrder} from '../order/list/list.official.ts'
 import {formatOrderNumber} from '../order/order.ts'
@@ -31,7 +31,7 @@ const fact = (label: string, value: string | null | undefined) => ({
  * @throws Refusal `not-found` if there is no such move
  */
 export async function buildMoveOutSection(deps: Deps, id: string, orders: readonly PersonnelFileOrder[]) {
-  const person = orNotFound((await loadLeavePeople(deps.db, [id])).get(id))
+  const person = orNotFound((await loadOfficialLeaveProfiles(deps.db, [id])).get(id))
   const away = findOngoingServiceBreak(person.elsewhere ?? [])
   const order = orders
     .map(({order}) => order)
@@ -53,7 +53,7 @@ export async function buildMoveOutSection(deps: Deps, id: string, orders: readon
  * Formats the remaining vacation as the leave page does: net of pending requests, and with a note if the records are
  * incomplete.
  */
-function vacationText(person: LeavePerson, year: number, law: LeaveLaw): string {
+function vacationText(person: OfficialLeaveProfile, year: number, law: LeaveLaw): string {
   const {min, max} = calculateYearEndVacationLeft(person, year, law)
   if (min === max) return formatNumber(min)
   const {left, days, isWhole} = calculateLeaveBalance(person, 'vacation', year, law)
@@ -65,7 +65,7 @@ function vacationText(person: LeavePerson, year: number, law: LeaveLaw): string 
  * Summarises the fiscal year's leave up to the official's last day in the province. Leave booked for later dates is not
  * counted.
  */
-function leaveUntil(all: LeavePerson, lastDay: Day, law: LeaveLaw) {
+function leaveUntil(all: OfficialLeaveProfile, lastDay: Day, law: LeaveLaw) {
   const leaves = all.leaves
     .filter(({fromDay}) => fromDay <= lastDay)
     .map((leave) => (leave.toDay > lastDay ? {...leave, toDay: lastDay, endsAtNoon: 0} : leave))

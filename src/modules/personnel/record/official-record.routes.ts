@@ -5,18 +5,18 @@ import {addDays, type Day, formatBaht, formatDay, fullName} from '#thai'
 import {type Ctx, idParam, parseQueryParams, type Routes, withQuery} from '#web'
 import {canReadEntryKind} from '../entry/entry.actions.ts'
 import {listOfficialEntries} from '../entry/entry.store.ts'
-import {listEntriesAsOf, type RegisterMoment} from '../entry/entry.ts'
+import {type AsOfAndKnownDates, listEntriesAsOf} from '../entry/entry.ts'
 import {entryKinds} from '../entry/entry-kind.ts'
 import {formatEntryDates, formatEntryDetails, formatEntryTitle} from '../entry/entry-summary.ts'
 import {type OfficialFile, readMaskedNationalId, recordPersonnelFileView} from '../official/file/index.ts'
-import {buildPastOfficial, filterDatedRowsAsOf} from '../official/moment/moment.file.ts'
-import {parseMomentParams} from '../official/moment/moment.page.ts'
+import {buildOfficialRecordAsOf, filterOfficialHistoryAsOf} from '../official/moment/moment.file.ts'
+import {parseAsOfDateParams} from '../official/moment/moment.page.ts'
 import {formatPositionName, officialPath} from '../official/official.ts'
 import {findVisibleOfficial, loadOfficialDatedRows} from '../official/official-file.store.ts'
 import {resolveOfficialStatus} from '../official/official-status.ts'
-import {readStudyingOfficials, withStudyLeave} from '../official/study-leave.store.ts'
+import {loadOfficialsOnStudyLeave, withStudyLeave} from '../official/study-leave.store.ts'
 import {findOngoingServiceBreak, listServiceBreaksFromFile} from '../official/tenure/index.ts'
-import {listPersonnelFileOrders, mapOrderNumbersByRow} from '../order/list/list.official.ts'
+import {listPersonnelFileOrders, orderNumbersByHistoryRow} from '../order/list/list.official.ts'
 import {unitDirectory, unitLabelOnDate} from '../unit/unit-directory.ts'
 import {buildMoveOutSection} from './move.paper.ts'
 import {findPositionRegisterKeeper} from './official-record.store.ts'
@@ -28,7 +28,7 @@ const {t} = locale
 
 type PrintoutData = {
   file: Pick<OfficialFile, 'row' | 'rows' | 'entries' | 'directory' | 'maskedId' | 'studying'>
-  moment: RegisterMoment | null
+  moment: AsOfAndKnownDates | null
   today: Day
   /**
    * The personnel order that caused each posting, salary or status row, keyed by row ID. It includes only orders that
@@ -43,13 +43,13 @@ const day = (of: Day | null): string => (of === null ? t('official.paper.notKnow
 
 function recordDocument({file, moment, today, orders, keeper}: PrintoutData) {
   const at = moment ?? {asOf: today, knownOn: null}
-  const row = buildPastOfficial(file, at, today)
+  const row = buildOfficialRecordAsOf(file, at, today)
   const name = fullName(row)
   const path = officialPath(row.id)
   const listed = (kind: string) => rowsOf(file.entries, kind, at)
   const degrees = listed('education')
   const gone = findOngoingServiceBreak(
-    listServiceBreaksFromFile(file.row.enteredOn, filterDatedRowsAsOf(file.rows, at).status),
+    listServiceBreaksFromFile(file.row.enteredOn, filterOfficialHistoryAsOf(file.rows, at).status),
   )
   const lastDayHere = gone?.from ? addDays(gone.from, -1) : at.asOf
   return {
@@ -90,7 +90,7 @@ const typedEducation = (education: string | null) =>
   education === null ? [] : [{days: t('official.paper.notKnown'), what: education, beside: ''}]
 
 /** Entries of a kind as of a moment, earliest first, as usual on paper. */
-function rowsOf(entries: OfficialFile['entries'], name: string, at: RegisterMoment) {
+function rowsOf(entries: OfficialFile['entries'], name: string, at: AsOfAndKnownDates) {
   const kind = entryKinds.find((each) => each.name === name)
   if (!kind) throw new Error(`no kind of entry ${name}`)
   const own = entries.filter((entry) => entry.kind === name)
@@ -103,11 +103,11 @@ function rowsOf(entries: OfficialFile['entries'], name: string, at: RegisterMome
     }))
 }
 
-type Serving = {file: PrintoutData['file']; at: RegisterMoment; orders: PrintoutData['orders']}
+type Serving = {file: PrintoutData['file']; at: AsOfAndKnownDates; orders: PrintoutData['orders']}
 
 /** Posts, pay and status in one table by day, each change with its order. */
 function serviceRows({file, at, orders}: Serving) {
-  const {posting, salary, status} = filterDatedRowsAsOf(file.rows, at)
+  const {posting, salary, status} = filterOfficialHistoryAsOf(file.rows, at)
   const of = (rows: readonly {id: string; validFrom: Day | null}[]) => rows.map(({id, validFrom}) => ({id, validFrom}))
   const all = [...of(posting), ...of(salary), ...of(status)]
   const days = [...new Set(all.map(({validFrom}) => validFrom))].sort((a, b) => ((a ?? '') < (b ?? '') ? -1 : 1))
@@ -154,7 +154,7 @@ async function printRecord(ctx: Ctx, deps: Deps): Promise<void> {
   if (isForNewOffice && !canPrintMoveOutRecord(ctx.state.caller, row)) throw notFound()
   await recordPersonnelFileView(deps, ctx.state.caller, row)
   const today = deps.clock.today()
-  const {moment} = parseMomentParams(isForNewOffice ? {} : parseQueryParams(ctx), today)
+  const {moment} = parseAsOfDateParams(isForNewOffice ? {} : parseQueryParams(ctx), today)
   const kinds = entryKinds.filter((kind) => !kind.narrow && canReadEntryKind(ability, kind, row)).map(({name}) => name)
   const entries = await listOfficialEntries(db, id, kinds)
   const orders = await listPersonnelFileOrders(db, ability, row)
@@ -164,12 +164,12 @@ async function printRecord(ctx: Ctx, deps: Deps): Promise<void> {
       entries,
       rows: await loadOfficialDatedRows(db, id),
       directory: await unitDirectory(db),
-      studying: await readStudyingOfficials(db, moment?.asOf ?? today),
+      studying: await loadOfficialsOnStudyLeave(db, moment?.asOf ?? today),
       maskedId: can(ability, 'read', 'Official', row, 'nationalId') ? readMaskedNationalId(deps, row) : null,
     },
     moment,
     today,
-    orders: mapOrderNumbersByRow(orders),
+    orders: orderNumbersByHistoryRow(orders),
     keeper:
       findRegisterKeeper(entries, moment ?? {asOf: today, knownOn: null}) ??
       (await findPositionRegisterKeeper(db, row.positionId)),

@@ -3,13 +3,13 @@ import {conflict, notFound, pluckIds} from '#lib'
 import type {ExportCellValue} from '#lib/sheets'
 import {listDocumentSigners} from '#services/approvals'
 import {showDocument, showWithSignedCopies} from '#services/documents'
-import {applyListSortAndGrouping, buildSortedOrGroupedExport, listRoutes, type Sheet} from '#services/lists'
+import {applyListSortAndGrouping, buildSortedOrGroupedExport, listRoutes, type SpreadsheetExport} from '#services/lists'
 import {arabicDigits, formatDay, fullName} from '#thai'
 import {
+  buildUnfinishedWorkLinks,
   type Ctx,
   getPageReader,
-  linksToOpenWork,
-  loadEarlierWorkCard,
+  loadPriorYearBacklogCard,
   maxOpenItems,
   parseQueryParams,
   type Routes,
@@ -49,7 +49,7 @@ import {
 const batchSize = 500
 
 /** The list of people leaving service as a workbook, limited to what the reader may export. */
-async function sheetOf(ctx: Ctx, deps: Deps): Promise<Sheet> {
+async function sheetOf(ctx: Ctx, deps: Deps): Promise<SpreadsheetExport> {
   const {ability, filter, directory, asked: params} = await readRequest(ctx, deps)
   if (!canSome(ability, 'export', 'Official')) throw notFound()
   const {db} = deps
@@ -126,7 +126,7 @@ async function loadPage(ctx: Ctx, deps: Deps) {
   const read = {...usual, rows: list.rows ?? usual.rows}
   const page = retirementsPage(read, await loadDepartureOrders(ctx, deps, read), t)
   const earlier = await stillInService(ctx, deps, read)
-  return list.complete({...page, lead: null, earlier, quickFilters: linksToOpenWork(earlier)})
+  return list.complete({...page, lead: null, earlier, quickFilters: buildUnfinishedWorkLinks(earlier)})
 }
 
 /** The print page holds at most this many names; longer lists need the workbook. */
@@ -171,7 +171,7 @@ async function readList(ctx: Ctx, deps: Deps, limit: number) {
 function stillInService(ctx: Ctx, deps: Deps, {reading, filter}: Awaited<ReturnType<typeof readList>>) {
   const reader = getPageReader(ctx, deps)
   const before = {...reading, span: {from: '1900-01-01', until: reading.span.from}}
-  return loadEarlierWorkCard(filter.from, reader, async () =>
+  return loadPriorYearBacklogCard(filter.from, reader, async () =>
     (await listRetirements(deps.db, reader.ability, before, {after: null, limit: maxOpenItems})).map((row) => ({
       label: fullName(row),
       note: reader.t('personnel.stillInService', {day: formatDay(row.retiresOn ?? '', reader.lang, 'short')}),

@@ -2,7 +2,7 @@ import {type RawBuilder, sql} from 'kysely'
 import {type Ability, cachedQuery, cachedRows, type Reader, type SqlCondition, visible, withoutIndex} from '#core'
 import {addDays, type Day} from '#thai'
 import type {DateCursor} from '../date-cursor.ts'
-import {leftService} from '../official/official-status.ts'
+import {leftServiceStatus} from '../official/official-status.ts'
 import {activeOrderStates, isDepartureAction, orderActions} from '../order/order.ts'
 import type {RetirementBreakdown, RetirementDateRange, RetirementFilterName} from './retirement-filter.ts'
 
@@ -28,7 +28,7 @@ const leavingWithin = (db: Reader, {rows, from, until}: Within) =>
     .selectFrom('official')
     .where('retiresOn', '>=', from)
     .where('retiresOn', '<', until)
-    .where('status', '<>', leftService)
+    .where('status', '<>', leftServiceStatus)
     .where(withoutIndex(rows))
 
 /** Counts the serving officials who retire within a date range and whose retirement date the user may see. */

@@ -10,7 +10,7 @@ import {createDegreeMatcher} from '../entry/degree-search.ts'
 import {educationLevels} from '../entry/education.ts'
 import {parseOfficialListFilter, resolveOfficialScope} from '../official/list/list.ts'
 import {formatPositionLevel, personnelTypes} from '../official/official.ts'
-import {anyStatus, officialStatuses} from '../official/official-status.ts'
+import {allStatusesFilterValue, officialStatuses} from '../official/official-status.ts'
 import {sexes} from '../official/sex.ts'
 import {levelsByPositionType, positionTypes} from '../position/position-level.ts'
 import type {UnitDirectory} from '../unit/unit-directory.ts'
@@ -29,15 +29,15 @@ export const rosterFilterValues = {
   level: [...levels, noLevel, unrecordedFilterValue],
   sex: [...sexes, unrecordedFilterValue],
   educationLevel: [...educationLevels, 'other', unrecordedFilterValue],
-  status: [anyStatus, ...officialStatuses],
+  status: [allStatusesFilterValue, ...officialStatuses],
 } satisfies Partial<Record<RosterColumnName, readonly string[]>>
 
 const optional = {optional: true} as const
 const all = {...optional, blank: 'list.all'} as const
 const years = field.integer(0, 150, optional)
 
-/** The form fields for a roster's columns and filters. `rosterChoiceWidgets` supplies their options. */
-export const rosterChoiceFields = {
+/** The form fields for a roster's columns and filters. `buildRosterFormWidgets` supplies their options. */
+export const rosterColumnAndFilterFields = {
   columns: field.checkboxes(rosterColumnNames, 'roster.field', {...optional, help: true}),
   agency: field.reference(all),
   kind: field.select(rosterFilterValues.kind, '', all),
@@ -56,7 +56,7 @@ export const rosterChoiceFields = {
   within: field.hidden(optionalText(8000)),
 }
 
-export type RosterChoice = Input<typeof rosterChoiceFields>
+export type RosterOptionsInput = Input<typeof rosterColumnAndFilterFields>
 
 /** Parses `within`, the query string of the search and filters carried over from the staff list. */
 export const parseRosterStaffListFilter = (within: string) =>
@@ -68,7 +68,7 @@ export const rosterRangeFilters = ['age', 'service', 'retiresOn'] as const
 /** The default columns. The national ID and salary are shown only on request. */
 const defaultColumns: RosterColumnName[] = ['positionTitle', 'level', 'agency', 'age', 'service', 'retiresOn']
 
-export const validateRosterRanges = (choice: Partial<RosterChoice>): Problem[] =>
+export const validateRosterRanges = (choice: Partial<RosterOptionsInput>): Problem[] =>
   rosterRangeFilters.flatMap((name) => {
     const from = choice[`${name}From`] ?? null
     const to = choice[`${name}To`] ?? null
@@ -79,13 +79,16 @@ export const validateRosterRanges = (choice: Partial<RosterChoice>): Problem[] =
  * Parses a roster's columns and filters from the URL's query parameters.
  * @throws Refusal `invalid`
  */
-export function parseRosterChoice(query: Record<string, string>, ability: Ability): RosterChoice {
+export function parseRosterColumnsAndFilters(query: Record<string, string>, ability: Ability): RosterOptionsInput {
   const usual = defaultColumns.filter((name) => canReadRosterColumn(ability, name))
   const columns = query.columns ? [...new Set(query.columns.split(','))] : usual
-  return parseFields(rosterChoiceFields, {...query, columns}, validateRosterRanges)
+  return parseFields(rosterColumnAndFilterFields, {...query, columns}, validateRosterRanges)
 }
 
-export const rosterChoiceToQuery = ({columns, ...filters}: RosterChoice) => ({...filters, columns: columns.join(',')})
+export const toRosterQueryParams = ({columns, ...filters}: RosterOptionsInput) => ({
+  ...filters,
+  columns: columns.join(','),
+})
 
 type Filter = {name: RosterColumnName; passes(value: ColumnValue): boolean}
 
@@ -94,7 +97,7 @@ type Filter = {name: RosterColumnName; passes(value: ColumnValue): boolean}
  * October), so that a fiscal year's date range finds that year's retirees. If the range ends on 1 October, the stored
  * date is compared instead.
  */
-function retirementRange({retiresOnFrom: from, retiresOnTo: to}: RosterChoice) {
+function retirementRange({retiresOnFrom: from, retiresOnTo: to}: RosterOptionsInput) {
   if (to?.endsWith('-10-01')) return {from, to}
   return {from: from && addDays(from, 1), to: to && addDays(to, 1)}
 }
@@ -102,9 +105,9 @@ function retirementRange({retiresOnFrom: from, retiresOnTo: to}: RosterChoice) {
 /**
  * Builds the row filters of a roster. A value hidden from the user matches no filter, because a match would reveal it.
  */
-export function buildRosterFilters(choice: RosterChoice): Filter[] {
+export function buildRosterFilters(choice: RosterOptionsInput): Filter[] {
   const equal = rosterEqualityFilters
-    .filter((name) => choice[name] !== null && choice[name] !== anyStatus)
+    .filter((name) => choice[name] !== null && choice[name] !== allStatusesFilterValue)
     .map((name) => ({name, passes: (value: ColumnValue) => (value ?? unrecordedFilterValue) === choice[name]}))
   const between = rosterRangeFilters.flatMap((name) => {
     const {from, to} =
@@ -126,7 +129,7 @@ export const formatRosterFilterValue = (
   directory: UnitDirectory,
   t: Translate,
 ): string =>
-  value === anyStatus
+  value === allStatusesFilterValue
     ? t('roster.anyStatus')
     : formatRosterValue(name, value === unrecordedFilterValue ? null : value, directory, t)
 
@@ -140,10 +143,10 @@ function agenciesOf(ability: Ability, directory: UnitDirectory): string[] {
  * Builds the options of the roster form for this user. Fields about columns that the user may not read are null, which
  * hides them.
  */
-export function rosterChoiceWidgets(ability: Ability, directory: UnitDirectory, t: Translate) {
+export function buildRosterFormWidgets(ability: Ability, directory: UnitDirectory, t: Translate) {
   const offered = rosterColumnNames.filter((name) => canReadRosterColumn(ability, name))
   const values = {...rosterFilterValues, agency: agenciesOf(ability, directory)}
-  const widgets: {[Name in keyof RosterChoice]?: {options: Option[]} | null} = {
+  const widgets: {[Name in keyof RosterOptionsInput]?: {options: Option[]} | null} = {
     ...(!offered.includes('degrees') && {degree: null}),
     columns: {options: offered.map((value) => ({value, label: t(`roster.field.${value}`)}))},
   }

@@ -4,7 +4,7 @@ import {forbidden} from '#lib'
 import type {ExportCellValue} from '#lib/sheets'
 import {buildSortedOrGroupedExport, type ColumnValue, type SheetLoader, splitRowsIntoBatches} from '#services/lists'
 import {formatDay} from '#thai'
-import {buildRosterFilters, parseRosterChoice} from './choice.ts'
+import {buildRosterFilters, parseRosterColumnsAndFilters} from './choice.ts'
 import {formatRosterValue, type RosterColumnName, readRosterCell, rosterColumns} from './columns.ts'
 import {createRosterLoader, type Roster} from './roster.read.ts'
 import {rosterListColumns} from './roster.source.ts'
@@ -13,7 +13,7 @@ import {rosterViewedEvent} from './roster.ts'
 
 export const rosterSheet: SheetLoader = async (deps, {ability}, {query, lang}) => {
   if (!canSome(ability, 'export', 'Official')) throw forbidden()
-  const roster = await createRosterLoader(deps, ability, 'export', parseRosterChoice(query, ability))
+  const roster = await createRosterLoader(deps, ability, 'export', parseRosterColumnsAndFilters(query, ability))
   const t = translator(lang)
   const names = roster.choice.columns
   async function* rows(arranged: RosterRow[] | null) {

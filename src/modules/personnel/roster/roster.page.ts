@@ -1,17 +1,17 @@
 import {canSome, type Translate} from '#core'
 import {type ColumnValue, hiddenValue} from '#services/lists'
 import {formatBaht, formatDay, maskNationalId} from '#thai'
-import {buildPager, type PageReader, pageHead, withQuery} from '#web'
+import {buildPager, type PageViewerContext, pageHead, withQuery} from '#web'
 import {encodeOfficialListCursor, officialFilterToParams, officialListPageSize} from '../official/list/list.ts'
 import {officialPath, officialsPath} from '../official/official.ts'
 import type {OfficialListCursor} from '../official/search/index.ts'
 import {
   formatRosterFilterValue,
   parseRosterStaffListFilter,
-  type RosterChoice,
-  rosterChoiceToQuery,
+  type RosterOptionsInput,
   rosterEqualityFilters,
   rosterRangeFilters,
+  toRosterQueryParams,
 } from './choice.ts'
 import {
   canReadRosterColumn,
@@ -49,7 +49,7 @@ export const buildRosterCells = (
   heads: ReturnType<typeof buildRosterHeadings>,
   row: RosterRow,
   facts: RosterCellContext,
-  reader: PageReader,
+  reader: PageViewerContext,
 ) =>
   heads.map((head) => {
     const value = readRosterCell(head.name, row, facts)
@@ -59,12 +59,12 @@ export const buildRosterCells = (
 /**
  * Builds the roster's JSON page for API clients. Browsers are redirected to the staff list, which shows the same rows.
  */
-export async function rosterPage(roster: Roster, after: OfficialListCursor | null, reader: PageReader) {
+export async function rosterPage(roster: Roster, after: OfficialListCursor | null, reader: PageViewerContext) {
   const {choice, day} = roster
   const {ability, t} = reader
   const {rows, total, last} = await pageOf(roster, after)
   const facts = await roster.factsOf(rows, choice.columns)
-  const query = rosterChoiceToQuery(choice)
+  const query = toRosterQueryParams(choice)
   const heads = buildRosterHeadings(choice.columns, t)
   const sentence = choice.status === null ? 'roster.sentenceInService' : 'roster.sentence'
   const mayExport = rows.length > 0 && canSome(ability, 'export', 'Official')
@@ -100,7 +100,7 @@ function textOf(
   name: RosterColumnName,
   value: ColumnValue,
   {directory}: RosterCellContext,
-  {lang, t}: PageReader,
+  {lang, t}: PageViewerContext,
 ): string {
   const {as} = rosterColumns[name]
   if (typeof value === 'number' && as === 'money') return formatBaht(value)
@@ -111,14 +111,17 @@ function textOf(
 }
 
 /** Builds a chip for each active filter, linking to the roster without that filter. */
-export const buildRosterFilterChips = (roster: Roster, path: string, reader: PageReader) =>
+export const buildRosterFilterChips = (roster: Roster, path: string, reader: PageViewerContext) =>
   rosterFilterLabels(roster, reader).map(({name, label}) => ({
     label,
-    href: withQuery(path, {...rosterChoiceToQuery(roster.choice), [name]: null}),
+    href: withQuery(path, {...toRosterQueryParams(roster.choice), [name]: null}),
   }))
 
-export function rosterFilterLabels({choice, directory}: Roster, {lang, t}: PageReader) {
-  const chip = (name: keyof RosterChoice, text: string) => ({name, label: `${t(`roster.field.${name}`)} · ${text}`})
+export function rosterFilterLabels({choice, directory}: Roster, {lang, t}: PageViewerContext) {
+  const chip = (name: keyof RosterOptionsInput, text: string) => ({
+    name,
+    label: `${t(`roster.field.${name}`)} · ${text}`,
+  })
   const limits = [...rosterRangeFilters.flatMap((name) => [`${name}From`, `${name}To`] as const), 'asOf' as const]
   const within = officialFilterToParams(parseRosterStaffListFilter(choice.within ?? '')).map(
     ([, value]) => directory.get(value)?.label ?? value,
@@ -138,7 +141,11 @@ export function rosterFilterLabels({choice, directory}: Roster, {lang, t}: PageR
 }
 
 /** Lists the caveats on a roster's figures: approximate ages, and the limits of a past or future date. */
-export const listRosterCaveats = ({day, today}: Roster, hasAges: boolean, {ability, t}: PageReader): string[] => [
+export const listRosterCaveats = (
+  {day, today}: Roster,
+  hasAges: boolean,
+  {ability, t}: PageViewerContext,
+): string[] => [
   ...(hasAges && !canReadRosterColumn(ability, 'birthDate') ? [t('roster.note.age')] : []),
   ...(day === today ? [] : [t('roster.note.undated')]),
   ...(day > today ? [t('roster.note.ahead')] : []),

@@ -10,10 +10,15 @@ import {loadDatedRowsInForce} from '../official/moment/moment.store.ts'
 import {tryDecryptNationalId} from '../official/official-row.ts'
 import {isDepartedStatus} from '../official/official-status.ts'
 import type {OfficialListCursor} from '../official/search/index.ts'
-import {readStudyingOfficials, withStudyLeave} from '../official/study-leave.store.ts'
+import {loadOfficialsOnStudyLeave, withStudyLeave} from '../official/study-leave.store.ts'
 import {listServiceBreaks} from '../official/tenure/index.ts'
 import {unitDirectory} from '../unit/unit-directory.ts'
-import {buildRosterFilters, parseRosterStaffListFilter, type RosterChoice, unrecordedFilterValue} from './choice.ts'
+import {
+  buildRosterFilters,
+  parseRosterStaffListFilter,
+  type RosterOptionsInput,
+  unrecordedFilterValue,
+} from './choice.ts'
 import {
   type RosterCellContext,
   type RosterColumnName,
@@ -41,7 +46,7 @@ export async function createRosterLoader(
   deps: Deps,
   ability: Ability,
   action: 'read' | 'export',
-  choice: RosterChoice,
+  choice: RosterOptionsInput,
   today = deps.clock.today(),
 ) {
   const day = choice.asOf ?? today
@@ -91,7 +96,7 @@ export async function createRosterLoader(
   /** Yields the officials who match the filters, in batches and in name order, after the cursor. */
   async function* batches(after: OfficialListCursor | null = null): AsyncGenerator<RosterRow[]> {
     const question = await questionOf()
-    const studying = await readStudyingOfficials(deps.db, day)
+    const studying = await loadOfficialsOnStudyLeave(deps.db, day)
     for (let from = after; ; await yieldToEventLoop()) {
       const read = await loadRosterBatch(deps.db, question, asOf, from)
       const shown = read.map((row) => withStudyLeave(row, studying))
@@ -122,7 +127,7 @@ const readValuedRows = cached(
     today: Day,
     names: readonly RosterColumnName[],
   ): Promise<RosterRowWithValues[]> => {
-    const roster = await createRosterLoader(deps, ability, action, readJson<RosterChoice>(choice), today)
+    const roster = await createRosterLoader(deps, ability, action, readJson<RosterOptionsInput>(choice), today)
     const all: RosterRowWithValues[] = []
     for await (const rows of roster.batches()) {
       const facts = await roster.factsOf(rows, names)

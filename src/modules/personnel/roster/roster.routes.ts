@@ -3,9 +3,9 @@ import {notFound} from '#lib'
 import {exportRoutes} from '#services/exports'
 import {
   type Ctx,
-  callerWithSubmission,
   field,
   formGroup,
+  getCallerWithSubmissionId,
   getPageReader,
   loadById,
   parseQueryParams,
@@ -19,10 +19,10 @@ import {parseOfficialListCursor} from '../official/list/list.ts'
 import {officialsPath} from '../official/official.ts'
 import {unitDirectory} from '../unit/unit-directory.ts'
 import {
-  parseRosterChoice,
-  rosterChoiceFields,
-  rosterChoiceToQuery,
-  rosterChoiceWidgets,
+  buildRosterFormWidgets,
+  parseRosterColumnsAndFilters,
+  rosterColumnAndFilterFields,
+  toRosterQueryParams,
   validateRosterRanges,
 } from './choice.ts'
 import {savedListWithdrawal, saveRosterList} from './roster.actions.ts'
@@ -60,16 +60,16 @@ export function rosterRoutes(router: Routes, deps: Deps): void {
   form('choice', {
     path: rosterChoicePath,
     load: requireChoice,
-    fields: {...rosterChoiceFields, name: field.text(120, {optional: true, help: true})},
-    widgets: async (_, t, {state: {caller}}) => rosterChoiceWidgets(caller.ability, await unitDirectory(deps.db), t),
+    fields: {...rosterColumnAndFilterFields, name: field.text(120, {optional: true, help: true})},
+    widgets: async (_, t, {state: {caller}}) => buildRosterFormWidgets(caller.ability, await unitDirectory(deps.db), t),
     values: (choice) => choice,
     check: validateRosterRanges,
     view: 'personnel/roster/choice',
     async handle(_, {name, ...choice}, {ctx}) {
-      const query = withQuery('', rosterChoiceToQuery(choice)).slice(1)
-      const path = withQuery(rosterPath, rosterChoiceToQuery(choice))
+      const query = withQuery('', toRosterQueryParams(choice)).slice(1)
+      const path = withQuery(rosterPath, toRosterQueryParams(choice))
       if (name !== null)
-        await transact(deps, callerWithSubmission(ctx), (tx) => saveRosterList(tx, name, query).then(() => path))
+        await transact(deps, getCallerWithSubmissionId(ctx), (tx) => saveRosterList(tx, name, query).then(() => path))
       return {path, name}
     },
     redirect: ({path}) => path,
@@ -91,5 +91,5 @@ export function rosterRoutes(router: Routes, deps: Deps): void {
 function requireChoice(ctx: Ctx) {
   const {ability} = ctx.state.caller
   if (!canListOfficials(ability)) throw notFound()
-  return parseRosterChoice(parseQueryParams(ctx), ability)
+  return parseRosterColumnsAndFilters(parseQueryParams(ctx), ability)
 }

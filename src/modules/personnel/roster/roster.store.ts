@@ -2,11 +2,11 @@ import {type Reader, rawQuery} from '#core'
 import {readJson} from '#lib'
 import type {Day} from '#thai'
 import type {EntryDetails} from '../entry/entry.ts'
-import {leftService} from '../official/official-status.ts'
+import {leftServiceStatus} from '../official/official-status.ts'
 import {
   buildPastOfficialsView,
   currentOfficialsView,
-  listOfficialsWithView,
+  listOfficialsWithChosenColumns,
   type OfficialListCursor,
   type PastOfficialListQuery,
   type PastOfficialListRow,
@@ -41,7 +41,7 @@ export function loadRosterBatch(db: Reader, question: RosterQuery, asOf: Day | n
   const view = asOf === null ? currentOfficialsView : buildPastOfficialsView({asOf, knownOn: null}, question.within)
   const columns = {...view.columns, ...extraColumns, unitToday: 'official.unit_id'}
   const wider = {...view, name: `roster of ${view.name}`, columns}
-  return listOfficialsWithView<RosterRow>(db, {...question, from, back: false, limit: rosterBatchSize}, wider)
+  return listOfficialsWithChosenColumns<RosterRow>(db, {...question, from, back: false, limit: rosterBatchSize}, wider)
 }
 
 /** Loads the details that no filter needs, such as salary and contact data, which are read only for displayed rows. */
@@ -77,5 +77,8 @@ export async function loadLeaverStatuses(db: Reader, ids: string[], day: Day) {
     from official_status where official_id in (select official_id from official_status where official_id in (${placeholders}) and status = ?)
     and superseded_at is null and coalesce(valid_from, '') <= ? order by valid_from, id`
   type Row = {officialId: string; validFrom: Day | null; status: string; isElsewhere: number | null}
-  return Map.groupBy(await rawQuery<Row>(db, text, [...padded(ids), leftService, day]), ({officialId}) => officialId)
+  return Map.groupBy(
+    await rawQuery<Row>(db, text, [...padded(ids), leftServiceStatus, day]),
+    ({officialId}) => officialId,
+  )
 }

@@ -1,9 +1,9 @@
 import type {Deps} from '#core'
-import {confirmButton, type PageReader} from '#web'
+import {confirmButton, type PageViewerContext} from '#web'
 import {rosterPath, savedLists} from './roster.ts'
 
 /** Reads the choices of columns and filters that the reader has saved, each with its link and its delete button. */
-export async function readSavedLists({db}: Deps, {ability, t}: PageReader) {
+export async function readSavedLists({db}: Deps, {ability, t}: PageViewerContext) {
   const lists = await savedLists.all(db, ability).orderBy('name').execute()
   return lists.map(({id, name, query}) => ({
     name,

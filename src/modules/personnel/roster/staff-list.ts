@@ -5,8 +5,8 @@ import {type Day, readNationalId} from '#thai'
 import {withQuery} from '#web'
 import {type OfficialListFilter, officialFilterToParams} from '../official/list/list.ts'
 import {officialsPath} from '../official/official.ts'
-import {anyStatus, inServiceFilter} from '../official/official-status.ts'
-import {parseRosterChoice, type RosterChoice} from './choice.ts'
+import {allStatusesFilterValue, inServiceFilter} from '../official/official-status.ts'
+import {parseRosterColumnsAndFilters, type RosterOptionsInput} from './choice.ts'
 
 /** The roster options (extra columns and filters) that the staff list supports in addition to its basic filters. */
 const detailFields = [
@@ -22,7 +22,7 @@ const detailFields = [
   'serviceTo',
   'retiresOnFrom',
   'retiresOnTo',
-] as const satisfies (keyof RosterChoice)[]
+] as const satisfies (keyof RosterOptionsInput)[]
 
 /**
  * Maps a roster field to its query parameter in the staff list. `level` becomes `rank`, because the staff list's own
@@ -41,24 +41,24 @@ export const pickRosterParameters = (query: Record<string, string>): [string, st
  * for a national ID is omitted, because the result can be saved.
  * @throws Refusal invalid
  */
-export function staffListToRosterChoice(
+export function staffListToRosterOptions(
   query: Record<string, string>,
   filter: OfficialListFilter,
   asOf: Day | null,
   ability: Ability,
 ) {
-  const {status = anyStatus} = filter.only
+  const {status = allStatusesFilterValue} = filter.only
   const own = officialFilterToParams(filter, ['status', ...(readNationalId(filter.text).ok ? ['q'] : [])])
   const details = Object.fromEntries(detailFields.map((name) => [name, query[toStaffListParameter(name)] ?? '']))
   const within = String(new URLSearchParams(own))
-  return parseRosterChoice(
+  return parseRosterColumnsAndFilters(
     {...details, status: status === inServiceFilter ? '' : status, asOf: asOf ?? '', within},
     ability,
   )
 }
 
 /** Returns the URL that shows the staff list with the given roster columns and filters. */
-export function staffListPath(choice: RosterChoice): string {
+export function staffListPath(choice: RosterOptionsInput): string {
   const {within, kind, status, asOf} = choice
   const details = detailFields.map((name) => [toStaffListParameter(name), choice[name]?.toString()])
   const own = Object.fromEntries(new URLSearchParams(within ?? ''))

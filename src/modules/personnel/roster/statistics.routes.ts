@@ -1,13 +1,13 @@
 import type {Deps, Translate} from '#core'
 import {notFound, type Problem, Refusal} from '#lib'
-import {type ColumnValue, hiddenValue, listRoutes, type Sheet} from '#services/lists'
+import {type ColumnValue, hiddenValue, listRoutes, type SpreadsheetExport} from '#services/lists'
 import {formatDay} from '#thai'
 import {
   buildFormWidgets,
   type Ctx,
   formModel,
   getPageReader,
-  type PageReader,
+  type PageViewerContext,
   pageHead,
   parseQueryParams,
   type Routes,
@@ -17,13 +17,13 @@ import {buildBarChart} from '#web/charts'
 import {officialsPath} from '../official/official.ts'
 import {unitDirectory} from '../unit/unit-directory.ts'
 import {
+  buildRosterFormWidgets,
   formatRosterFilterValue,
-  parseRosterChoice,
-  type RosterChoice,
-  rosterChoiceFields,
-  rosterChoiceToQuery,
-  rosterChoiceWidgets,
+  parseRosterColumnsAndFilters,
+  type RosterOptionsInput,
+  rosterColumnAndFilterFields,
   rosterFilterValues,
+  toRosterQueryParams,
   unrecordedFilterValue,
 } from './choice.ts'
 import {canReadRosterColumn} from './columns.ts'
@@ -39,7 +39,11 @@ type Dimension = (typeof dimensions)[number]
  * One counted group. `filter` is the roster filter that lists its members, or null if the value is hidden from the
  * user.
  */
-type Group = {label: string; count: number; filter: Partial<Record<keyof RosterChoice, string | number | null>> | null}
+type Group = {
+  label: string
+  count: number
+  filter: Partial<Record<keyof RosterOptionsInput, string | number | null>> | null
+}
 
 type Counts = ReadonlyMap<ColumnValue, number>
 
@@ -87,7 +91,7 @@ function groupsOf(name: Exclude<Dimension, 'age'>, counts: Counts, {directory}: 
   }))
 }
 
-const {asOf, agency, kind, sex} = rosterChoiceFields
+const {asOf, agency, kind, sex} = rosterColumnAndFilterFields
 const filterFields = {asOf, agency, kind, sex}
 
 export function staffStatisticsRoutes(router: Routes, deps: Deps): void {
@@ -106,7 +110,7 @@ export function staffStatisticsRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-function allowedReader(ctx: Ctx, deps: Deps): PageReader {
+function allowedReader(ctx: Ctx, deps: Deps): PageViewerContext {
   if (!canListOfficials(ctx.state.caller.ability)) throw notFound()
   return getPageReader(ctx, deps)
 }
@@ -115,7 +119,7 @@ async function loadStatistics(ctx: Ctx, deps: Deps) {
   const reader = allowedReader(ctx, deps)
   const {ability, t} = reader
   const roster = await createRosterLoader(deps, ability, 'read', {
-    ...parseRosterChoice(parseQueryParams(ctx), ability),
+    ...parseRosterColumnsAndFilters(parseQueryParams(ctx), ability),
     columns: [],
   })
   const offered = dimensions.filter((name) => canReadRosterColumn(ability, name))
@@ -124,7 +128,7 @@ async function loadStatistics(ctx: Ctx, deps: Deps) {
 
 async function frameOf(ctx: Ctx, deps: Deps, problems: readonly Problem[]) {
   const {ability, t} = allowedReader(ctx, deps)
-  const widgets = rosterChoiceWidgets(ability, await unitDirectory(deps.db), t)
+  const widgets = buildRosterFormWidgets(ability, await unitDirectory(deps.db), t)
   const {visible} = buildFormWidgets(filterFields, 'roster', t, widgets)
   return {
     ...pageHead(t('staffStatistics.title'), {label: t('official.many'), href: officialsPath}),
@@ -139,7 +143,7 @@ const noFigures = {lead: null, day: null, total: null, notes: [], chips: [], cle
 async function figuresOf(ctx: Ctx, deps: Deps) {
   const {reader, roster, total, dimensions} = await loadStatistics(ctx, deps)
   const {t} = reader
-  const query = rosterChoiceToQuery(roster.choice)
+  const query = toRosterQueryParams(roster.choice)
   const cards = dimensions.map(({name, title, groups}) => {
     const rows = groups.map(({label, count, filter}) => ({
       label,
@@ -160,7 +164,7 @@ async function figuresOf(ctx: Ctx, deps: Deps) {
   }
 }
 
-async function sheetOf(ctx: Ctx, deps: Deps): Promise<Sheet> {
+async function sheetOf(ctx: Ctx, deps: Deps): Promise<SpreadsheetExport> {
   const {reader, roster, total, dimensions} = await loadStatistics(ctx, deps)
   const {lang, t} = reader
   const {unitId, day} = roster

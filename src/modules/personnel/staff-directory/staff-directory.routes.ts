@@ -29,7 +29,7 @@ import {isDepartedStatus} from '../official/official-status.ts'
 import {loadOfficialCounts} from '../official/search/index.ts'
 import {scoreUnitHeadPosition} from '../position/head-title.ts'
 import {findVisibleUnit, unitRows} from '../unit/unit.store.ts'
-import {isGroup} from '../unit/unit.ts'
+import {isSubunitWithinOffice} from '../unit/unit.ts'
 import {type DirectoryUnit, unitDirectory, unitFilter} from '../unit/unit-directory.ts'
 import {listDirectoryStaff, listUnitHeadCandidates} from './staff-directory.store.ts'
 import {canReadStaffDirectory, organisationChartPath, staffDirectoryPath, unitPhonePath} from './staff-directory.ts'
@@ -102,7 +102,7 @@ type Candidate = Awaited<ReturnType<typeof listUnitHeadCandidates>>[number]
 /** Finds a unit's head: the holder of its highest managerial position. Returns null if two people tie. */
 function headOf(unit: DirectoryUnit, staff: readonly Candidate[]) {
   const rankOf = ({positionTitle, ...rank}: Candidate) =>
-    isGroup(unit)
+    isSubunitWithinOffice(unit)
       ? Number(/^(หัวหน้า|ผู้อำนวยการ)(กลุ่ม|ฝ่าย|ส่วน|หน่วย)/.test(positionTitle ?? ''))
       : scoreUnitHeadPosition(unit.name, {...rank, title: positionTitle ?? ''})
   const highest = Math.max(...staff.map(rankOf))

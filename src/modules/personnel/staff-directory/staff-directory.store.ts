@@ -1,14 +1,17 @@
 import {cached, type Reader} from '#core'
 import {parseOfficialListCursor} from '../official/list/list.ts'
-import {leftService} from '../official/official-status.ts'
+import {leftServiceStatus} from '../official/official-status.ts'
 import {
   bucketsFor,
   currentOfficialsView,
-  listOfficialsWithView,
+  listOfficialsWithChosenColumns,
   type OfficialListRow,
 } from '../official/search/index.ts'
 
-const inService = {...currentOfficialsView, where: {text: 'official.status <> ?', values: [leftService], leads: false}}
+const inService = {
+  ...currentOfficialsView,
+  where: {text: 'official.status <> ?', values: [leftServiceStatus], leads: false},
+}
 
 /** Above this many units, one scan of the name index is faster than a scan for each unit. */
 const maxUnitsForSeparateScans = 12
@@ -23,7 +26,7 @@ export const listDirectoryStaff = cached(
     const wide = units.length > maxUnitsForSeparateScans
     const shelves = wide && text !== '' ? await bucketsFor(db, text) : null
     const question = {units, own: null, only: {}, text, nowOnly: true, wide, shelves, from, back: false, limit}
-    return listOfficialsWithView<OfficialListRow>(db, question, inService)
+    return listOfficialsWithChosenColumns<OfficialListRow>(db, question, inService)
   },
 )
 
@@ -32,7 +35,7 @@ export const listUnitHeadCandidates = (db: Reader) =>
   db
     .selectFrom('official')
     .select(['unitId', 'title', 'firstName', 'surname', 'positionTitle', 'positionType', 'positionLevel'])
-    .where('status', '<>', leftService)
+    .where('status', '<>', leftServiceStatus)
     .where((where) =>
       where.or([
         where('positionType', 'in', ['บริหาร', 'อำนวยการ']),

@@ -1,11 +1,11 @@
 // The names and trees of all units, kept in memory because lists of officials show them in every row.
 
 import {cached, type Reader} from '#core'
-import type {Sheet} from '#services/lists'
+import type {SpreadsheetExport} from '#services/lists'
 import {compareThaiText, type Day} from '#thai'
 import type {ListFilterField} from '#web'
 import {allUnits, listChangedUnitStates, listUnitsOnDate} from './unit.store.ts'
-import {isGroup, type Unit, unitKinds} from './unit.ts'
+import {isSubunitWithinOffice, type Unit, unitKinds} from './unit.ts'
 
 /**
  * `label` is the name, with the office after it for a group. `officeId` is the office that a group belongs to; for
@@ -36,7 +36,7 @@ export function unitLabelOnDate(directory: UnitDirectory, unitId: string, day: D
   }
   const unit = stateOf(unitId)
   if (!unit) return null
-  const office = isGroup(unit) && stateOf(directory.get(unit.parentId ?? '')?.officeId ?? null)
+  const office = isSubunitWithinOffice(unit) && stateOf(directory.get(unit.parentId ?? '')?.officeId ?? null)
   return office ? `${unit.name} ${office.name}` : unit.name
 }
 
@@ -73,7 +73,7 @@ export function buildUnitDirectory(units: readonly Unit[]): UnitDirectory {
   const children = Map.groupBy(units, (unit) => unit.parentId)
   const directory = new Map<string, DirectoryUnit>()
   const add = (unit: Unit, above: DirectoryUnit | null) => {
-    const within = isGroup(unit) && above ? above : null
+    const within = isSubunitWithinOffice(unit) && above ? above : null
     const office = within ? (directory.get(within.officeId) ?? within) : null
     const entry = {...unit, label: office ? `${unit.name} ${office.name}` : unit.name, officeId: office?.id ?? unit.id}
     directory.set(unit.id, entry)
@@ -92,5 +92,5 @@ export const unitFilter = (directory: UnitDirectory): ListFilterField => ({
 
 /** The event of a list's export, which is recorded under a unit. `unitId` is empty while there are no units. */
 export const createUnitExportEventBuilder =
-  (type: string, unitId: string, params: Record<string, unknown> = {}): Sheet['eventOf'] =>
+  (type: string, unitId: string, params: Record<string, unknown> = {}): SpreadsheetExport['eventOf'] =>
   (rows) => ({type, subject: 'Unit', subjectId: unitId, unitId: unitId || null, after: {rows, ...params}})

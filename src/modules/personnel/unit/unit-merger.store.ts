@@ -4,7 +4,7 @@ import {inBatches, insertMany, lockRow, type Writer} from '#core'
 import {newId, pluckIds} from '#lib'
 import type {Day} from '#thai'
 import {supersedeDatedRows} from '../official/official-file.store.ts'
-import type {OfficialDatedRow, PostingColumns} from '../tables.ts'
+import type {OfficialHistoryRow, PostingColumns} from '../tables.ts'
 
 type Move = {from: string; to: string; since: Day; left: string}
 
@@ -47,7 +47,7 @@ export async function moveMergedUnitStaff(
   return moves.map(({added: {officialId, validFrom}}) => ({id: officialId, since: validFrom ?? since}))
 }
 
-type Posting = OfficialDatedRow & PostingColumns
+type Posting = OfficialHistoryRow & PostingColumns
 
 /**
  * Builds an official's posting in the new unit. A posting that starts on or after the merger date is replaced and keeps

@@ -3,7 +3,7 @@ import {can, canSome, termsInEnglish} from '#core'
 import {createObjectCache} from '#lib'
 import type {SearchSource} from '#services/search'
 import {buildNormalisedSearchText} from '#thai'
-import {isGroup, unitsPath} from './unit.ts'
+import {isSubunitWithinOffice, unitsPath} from './unit.ts'
 import {loadUnitDirectoryOnDate, type UnitDirectory} from './unit-directory.ts'
 
 const withoutDots = (text: string) => text.replaceAll('.', '')
@@ -12,7 +12,7 @@ const withoutDots = (text: string) => text.replaceAll('.', '')
 const searchedUnitsOf = (directory: UnitDirectory) =>
   [...directory.values()]
     .filter(({closedOn}) => closedOn === null)
-    .sort((one, other) => Number(isGroup(one)) - Number(isGroup(other)))
+    .sort((one, other) => Number(isSubunitWithinOffice(one)) - Number(isSubunitWithinOffice(other)))
     .map((unit) => ({
       unit,
       nameKey: buildNormalisedSearchText(unit.name, termsInEnglish(unit.name)),

@@ -4,7 +4,7 @@ import {conflict, invalid, invalidField, newId, orNotFound, Refusal} from '#lib'
 import {invalidateAllAbilities} from '#services/accounts'
 import type {Day} from '#thai'
 import type {LatestChangeInput} from '../latest-change.ts'
-import {leftService} from '../official/official-status.ts'
+import {leftServiceStatus} from '../official/official-status.ts'
 import {moveMergedUnitPositions} from '../position/position.actions.ts'
 import {countUnitPositions} from '../position/position-merger.store.ts'
 import type {UnitStateTable} from '../tables.ts'
@@ -151,7 +151,7 @@ export async function loadUnitClosureBlockers(db: Reader, unit: Unit, units: rea
     (each) => each.closedOn === null && (each.parentId === unit.id || each.reportsToId === unit.id),
   )
   return {
-    people: await countUnitStaff(db, unit.id, leftService),
+    people: await countUnitStaff(db, unit.id, leftServiceStatus),
     posts: await countUnitPositions(db, unit.id),
     units: inside,
   }
@@ -192,7 +192,7 @@ export async function mergeUnit(
     if (Object.keys(change).length > 0) await changeUnit(tx, below, change, {since, verb: 'moved'})
   }
   await moveMergedUnitPositions(tx, {from: unit.id, to: into.id, since})
-  const moved = await moveMergedUnitStaff(tx, {from: unit.id, to: into.id, since, left: leftService})
+  const moved = await moveMergedUnitStaff(tx, {from: unit.id, to: into.id, since, left: leftServiceStatus})
   for (const official of moved)
     tx.record({
       type: 'personnel.official.moved',

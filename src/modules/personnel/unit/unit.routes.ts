@@ -7,7 +7,7 @@ import {type Ctx, idParam, loadRecordPanels, pageHead, type Routes, show, transl
 import {resolveOfficialScope} from '../official/list/list.ts'
 import {isDepartedStatus} from '../official/official-status.ts'
 import {loadOfficialCounts} from '../official/search/index.ts'
-import {actingPanel} from '../order/acting/acting.panel.ts'
+import {buildActingAppointmentsPanel} from '../order/acting/acting.panel.ts'
 import {unitPage} from './unit.page.ts'
 import {allUnits, findVisibleUnit, listUnitStates, listUnitsOnDate} from './unit.store.ts'
 import {parentColumnByTree, type Unit, type UnitTree, unitsPath, unitTrees} from './unit.ts'
@@ -211,7 +211,7 @@ async function showUnit(ctx: Ctx, deps: Deps): Promise<void> {
     units,
     panels: [
       ...(await loadRecordPanels(deps, caller, {subject: 'Unit', id: unit.id}, lang)),
-      ...(await actingPanel(deps, caller, {unitId: unit.id}, unitName, lang)),
+      ...(await buildActingAppointmentsPanel(deps, caller, {unitId: unit.id}, unitName, lang)),
     ],
     states: await listUnitStates(deps.db, unit.id),
     history: await loadTimeline(deps, caller, 'Unit', unit.id, lang),

@@ -15,7 +15,7 @@ import {
 import {newId} from '#lib'
 import type {Day} from '#thai'
 import type {UnitStateTable} from '../tables.ts'
-import {isGroup, type Unit, type UnitState} from './unit.ts'
+import {isSubunitWithinOffice, type Unit, type UnitState} from './unit.ts'
 
 const unitsById = cachedQuery((db: Reader) => db.selectFrom('unit').selectAll().orderBy('id'))
 
@@ -243,7 +243,7 @@ export async function findCallerAgencyName({db}: Deps, {actor: {officialId, gran
   const own = officialId === null ? unitIds : db.selectFrom('official').select('unitId').where('id', '=', officialId)
   const names = new Set<string | null>()
   for (let unit of await units.where('id', 'in', own).execute()) {
-    while (isGroup(unit) && unit.parentId !== null)
+    while (isSubunitWithinOffice(unit) && unit.parentId !== null)
       unit = await units.where('id', '=', unit.parentId).executeTakeFirstOrThrow()
     names.add(unit.kind === 'agency' || unit.kind === 'district-office' ? unit.name : null)
   }

@@ -13,7 +13,7 @@ export type UnitKind = (typeof unitKinds)[number]
  * Returns true if the unit is a work group or an audit unit within an office. Such a unit is displayed together with
  * its office's name.
  */
-export const isGroup = ({kind}: {kind: string}): boolean => kind === 'group' || kind === 'audit-unit'
+export const isSubunitWithinOffice = ({kind}: {kind: string}): boolean => kind === 'group' || kind === 'audit-unit'
 
 export const unitsPath = '/personnel/units'
 

@@ -1,6 +1,6 @@
 import type {Reader} from '#core'
 import {type ImportTarget, normaliseForMatching} from '#lib/tables'
-import {isGroup} from '../unit/unit.ts'
+import {isSubunitWithinOffice} from '../unit/unit.ts'
 import {unitDirectory} from '../unit/unit-directory.ts'
 import {createUnitLookup, type ImportUnit} from './unit-lookup.ts'
 import {toImportUnits} from './unit-vocabulary.ts'
@@ -22,6 +22,6 @@ export async function loadExpectedImportAgency(db: Reader, unitId: string): Prom
     [...lookup.namesOf(each), normaliseForMatching(each.abbreviation ?? '')].filter(
       ({length}) => length >= minNameLength,
     )
-  const others = units.filter((each) => each !== office && each.parentId !== null && !isGroup(each))
+  const others = units.filter((each) => each !== office && each.parentId !== null && !isSubunitWithinOffice(each))
   return {name: office.name, own: namesOf(office), others: others.flatMap(namesOf)}
 }

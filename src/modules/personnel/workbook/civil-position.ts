@@ -6,7 +6,7 @@ import {normaliseIdentifierNumber} from '#thai'
 import {civilServant, type PersonnelType} from '../official/official.ts'
 import {inferPositionTypeFromLevel, type PositionLevel, type PositionType} from '../position/position-level.ts'
 import {personnelColumnHeading} from './columns.ts'
-import {invalidCell, readOptionalText, workbookMessage} from './read-cell.ts'
+import {buildWorkbookImportMessage, invalidCell, readOptionalText} from './read-cell.ts'
 import {missingCellMessage} from './read-person.ts'
 import {
   missingPositionLevelError,
@@ -61,7 +61,7 @@ export function readCivilPosition(row: FieldCells): CivilPosition {
 function warnIgnored({cell, warn}: FieldCells, type: PersonnelType): void {
   for (const field of ['positionType', 'positionLevel'] as const) {
     if (isBlankOrDash(cell(field))) continue
-    warn(field, workbookMessage('position.ignored', {column: personnelColumnHeading(field), type}))
+    warn(field, buildWorkbookImportMessage('position.ignored', {column: personnelColumnHeading(field), type}))
   }
 }
 
@@ -82,7 +82,7 @@ function refuseUnfilled({take, has}: FieldCells, fields: PositionRead): CivilFie
 function whyUnfilled(field: CivilField, type: PositionType | null, level: PositionLevel | null) {
   if (field === 'positionType') return missingPositionTypeError(level)
   if (field === 'positionLevel') return missingPositionLevelError(type)
-  return invalidCell(missingCellMessage(field), workbookMessage(`${field}.write`))
+  return invalidCell(missingCellMessage(field), buildWorkbookImportMessage(`${field}.write`))
 }
 
 /**

@@ -10,7 +10,7 @@ export const listUploadField = tableUploadField('listed.file', maxListImportRows
 type UploadPageLayout = {title: string; above: Crumb[]; lead: string; action: string; back: string}
 
 /** The form to send a list, with a guide to its columns: `means` says how to fill in each one. */
-export function listUploadPage<F extends string>(
+export function buildListUploadPage<F extends string>(
   {above, ...place}: UploadPageLayout,
   {headings, required}: ListImportColumns<F>,
   means: (field: F) => string,

@@ -5,14 +5,14 @@ import {type PersonnelColumnField, personnelWorkbookColumns} from './columns.ts'
 import {isWholeName, splitNameCell, splitTitleAndName} from './name-parts.ts'
 import {
   mayHaveLevel,
-  officialStatusVocabulary,
+  officialStatusAllowedValues,
   positionLevelVocabulary,
-  positionTypeVocabulary,
-  splitTitleIfLevelMatches,
-  staffCategoryVocabulary,
+  positionTypeAllowedValues,
+  splitLevelFromPositionTitle,
+  staffCategoryAllowedValues,
 } from './position-vocabulary.ts'
 import type {ImportUnit} from './unit-lookup.ts'
-import {buildUnitVocabularies} from './unit-vocabulary.ts'
+import {buildUnitColumnAllowedValues} from './unit-vocabulary.ts'
 
 /**
  * The fields read from a personnel workbook. `besideName` is not a column, but any text that follows a name in its
@@ -119,7 +119,7 @@ const splitFirstName: Split = (text, beside) => {
 }
 
 const splitPositionTitle: Split = (text, beside) => {
-  const parts = splitTitleIfLevelMatches(text, beside('positionLevel'))
+  const parts = splitLevelFromPositionTitle(text, beside('positionLevel'))
   return parts && mayHaveLevel(beside('personnelType'))
     ? {positionTitle: parts.title, positionLevel: parts.level}
     : null
@@ -133,7 +133,7 @@ export function buildPersonnelImportFormat(
   units: readonly ImportUnit[],
   today: Day,
 ): ImportTableDefinition<PersonnelImportField> {
-  const {unit, group} = buildUnitVocabularies(units)
+  const {unit, group} = buildUnitColumnAllowedValues(units)
   const inService: Column<PersonnelImportField>['fits'] = (day, beside) =>
     day <= addYears(today, 1) && day >= addYears(beside('birthDate') ?? addYears(today, -maxAge), minAge)
   const ofCivilServants: Column<PersonnelImportField>['applies'] = ({personnelType}) => mayHaveLevel(personnelType)
@@ -144,14 +144,14 @@ export function buildPersonnelImportFormat(
     surname: {kind: 'text', key: true},
     birthDate: {kind: 'day', fits: (day) => day >= addYears(today, -maxAge) && day <= addYears(today, -minAge)},
     enteredOn: {kind: 'day', fits: inService},
-    personnelType: {kind: staffCategoryVocabulary, between: true},
+    personnelType: {kind: staffCategoryAllowedValues, between: true},
     positionNumber: {kind: 'code'},
     positionTitle: {
       kind: 'term',
       split: splitPositionTitle,
       holds: (text) => /^(?:นัก|เจ้าพนักงาน|เจ้าหน้าที่|นายช่าง)/.test(text),
     },
-    positionType: {kind: positionTypeVocabulary, between: true, applies: ofCivilServants},
+    positionType: {kind: positionTypeAllowedValues, between: true, applies: ofCivilServants},
     positionLevel: {kind: positionLevelVocabulary, within: 'positionType', applies: ofCivilServants},
     unit: {kind: unit, between: true},
     group: {kind: group, within: 'unit', between: true, holds: (text) => /^(?:กลุ่ม|ฝ่าย)/.test(text)},
@@ -160,7 +160,7 @@ export function buildPersonnelImportFormat(
     education: {kind: 'term'},
     phone: {kind: 'phone'},
     email: {kind: 'email'},
-    status: {kind: officialStatusVocabulary},
+    status: {kind: officialStatusAllowedValues},
   }
   const wholeName: Column<PersonnelImportField> = {
     field: 'wholeName',

@@ -1,18 +1,18 @@
 // Vocabularies that recognise staff categories, position types, levels and statuses in workbook cells.
 import {createObjectCache} from '#lib'
 import {
+  type ColumnAllowedValues,
   isBlankOrDash,
   joinThaiLineBreaks,
   normaliseForMatching,
   sortChoicesBySimilarity,
   type UnknownValueError,
-  type Vocabulary,
 } from '#lib/tables'
 import {cleanText} from '#thai'
 import {formatPositionLevel, personnelTypes, readPersonnelType} from '../official/official.ts'
 import {officialStatuses} from '../official/official-status.ts'
 import {levelsByPositionType, type PositionType, positionTypes, readPositionLevel} from '../position/position-level.ts'
-import {type CellParseResult, workbookMessage} from './read-cell.ts'
+import {buildWorkbookImportMessage, type CellParseResult} from './read-cell.ts'
 import {readPersonnelTypeCell, readPositionTypeCell, readStatusCell} from './read-position.ts'
 
 const choicesOf = (words: readonly string[]) => words.map((word) => ({value: word, label: word}))
@@ -21,7 +21,7 @@ function oneOf(
   name: string,
   words: readonly string[],
   read: (text: string) => CellParseResult<string | null>,
-): Vocabulary {
+): ColumnAllowedValues {
   const all = choicesOf(words)
   return {
     name,
@@ -34,13 +34,13 @@ function oneOf(
   }
 }
 
-export const officialStatusVocabulary = oneOf('status', officialStatuses, readStatusCell)
-export const positionTypeVocabulary = oneOf('positionType', positionTypes, readPositionTypeCell)
+export const officialStatusAllowedValues = oneOf('status', officialStatuses, readStatusCell)
+export const positionTypeAllowedValues = oneOf('positionType', positionTypes, readPositionTypeCell)
 
 const kinds = oneOf('personnelType', personnelTypes, readPersonnelTypeCell)
 const unsupportedCategoryPattern = /^\d*(?:พนักงานกระทรวงสาธารณสุข|พกส|ลูกจ้างชั่วคราว|(?:พนักงาน|ลูก)?จ้างเหมา)/
 
-export const staffCategoryVocabulary: Vocabulary = {
+export const staffCategoryAllowedValues: ColumnAllowedValues = {
   ...kinds,
   // Do not infer the staff category from a sheet heading that mentions civil servants, because such lists often include
   // other staff.
@@ -49,8 +49,8 @@ export const staffCategoryVocabulary: Vocabulary = {
   read: (value, within): string | UnknownValueError =>
     unsupportedCategoryPattern.test(normaliseForMatching(value))
       ? {
-          problem: workbookMessage('personnelType.notKept', {value}),
-          hint: workbookMessage('personnelType.nothingToDo'),
+          problem: buildWorkbookImportMessage('personnelType.notKept', {value}),
+          hint: buildWorkbookImportMessage('personnelType.nothingToDo'),
           alone: true,
         }
       : kinds.read(value, within),
@@ -70,7 +70,7 @@ const levels = positionTypes.flatMap((type) =>
  * The vocabulary of position levels. It passes valid text on unchanged to `readPositionLevel`, which checks the level
  * against the row's position type.
  */
-export const positionLevelVocabulary: Vocabulary = {
+export const positionLevelVocabulary: ColumnAllowedValues = {
   name: 'level',
   all: levels.map(({value, label}) => ({value, label})),
   read(text, within) {
@@ -105,7 +105,7 @@ export const splitTitleAndLevel = (text: string) =>
  * Splits the level off a position title. Returns null if the title has no level, or if the separate level cell (`own`)
  * contradicts it.
  */
-export function splitTitleIfLevelMatches(text: string, own = '') {
+export function splitLevelFromPositionTitle(text: string, own = '') {
   const parts = splitTitleAndLevel(text)
   if (!parts || isBlankOrDash(own)) return parts
   const one = readPositionLevel(parts.level, null)

@@ -10,7 +10,7 @@ export const validCell = <Value>(value: Value): CellParseResult<Value> => ({ok: 
 
 export const invalidCell = (problem: Message, hint: Message | null = null) => ({ok: false as const, problem, hint})
 
-export const workbookMessage = (reason: string, values?: Message['values']): Message =>
+export const buildWorkbookImportMessage = (reason: string, values?: Message['values']): Message =>
   values ? {key: `workbook.${reason}`, values} : {key: `workbook.${reason}`}
 
 /** Text of at most 255 characters; null if the cell is empty or has only a dash. */
@@ -18,6 +18,6 @@ export function readOptionalText(text: string): CellParseResult<string | null> {
   if (isBlankOrDash(text)) return validCell(null)
   const length = text.length > maxTextLength ? [...text].length : 0
   return length > maxTextLength
-    ? invalidCell(workbookMessage('cell.tooLong', {length, longest: maxTextLength}))
+    ? invalidCell(buildWorkbookImportMessage('cell.tooLong', {length, longest: maxTextLength}))
     : validCell(text)
 }

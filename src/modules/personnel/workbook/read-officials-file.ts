@@ -1,7 +1,7 @@
 // Reads a personnel workbook from its bytes, in a worker thread.
 import {checkFileSize, runInWorker} from '#lib/sheets'
-import {assembleWorkbookReading, type WorkbookParseOptions, type WorkbookParseSummary} from './read-officials.ts'
-import type {ParsedOfficialRow, RefusedRow, WorkbookReading} from './reading.ts'
+import {assembleWorkbookParseResult, type WorkbookParseOptions, type WorkbookParseSummary} from './read-officials.ts'
+import type {OfficialsWorkbookParseResult, ParsedOfficialRow, RefusedRow} from './reading.ts'
 
 export type WorkbookParseTask = {bytes: Uint8Array} & WorkbookParseOptions
 export type ParsedRowBatch = {rows: ParsedOfficialRow[]} | {refused: RefusedRow[]}
@@ -12,7 +12,10 @@ const worker = new URL('./read-officials.worker.ts', import.meta.url)
  * Parses a personnel workbook in a worker thread.
  * @throws Refusal `too-large` or `invalid` if the file itself cannot be read
  */
-export async function readOfficialsFile(bytes: Uint8Array, options: WorkbookParseOptions): Promise<WorkbookReading> {
+export async function readOfficialsFile(
+  bytes: Uint8Array,
+  options: WorkbookParseOptions,
+): Promise<OfficialsWorkbookParseResult> {
   checkFileSize(bytes)
   const rows: ParsedOfficialRow[] = []
   const refused: RefusedRow[] = []
@@ -21,5 +24,5 @@ export async function readOfficialsFile(bytes: Uint8Array, options: WorkbookPars
     if ('rows' in piece) for (const row of piece.rows) rows.push(row)
     else for (const row of piece.refused) refused.push(row)
   })
-  return assembleWorkbookReading(frame, rows, refused)
+  return assembleWorkbookParseResult(frame, rows, refused)
 }

@@ -4,7 +4,7 @@ import {type ImportAnswers, readTable, type TableRow} from '#lib/tables'
 import {type Day, fullName} from '#thai'
 import {buildPersonnelImportFormat, type PersonnelImportField} from './officials-form.ts'
 import {createOfficialRowParser} from './read-row.ts'
-import type {ParsedOfficialRow, RefusedRow, WorkbookReading} from './reading.ts'
+import type {OfficialsWorkbookParseResult, ParsedOfficialRow, RefusedRow} from './reading.ts'
 import type {ImportUnit} from './unit-lookup.ts'
 
 export type WorkbookParseOptions = {
@@ -18,25 +18,28 @@ export type WorkbookParseOptions = {
 type RowHandler = {good(row: ParsedOfficialRow): void; refused(row: RefusedRow): void}
 
 /** The result of parsing a workbook, without its rows. */
-export type WorkbookParseSummary = Pick<WorkbookReading, 'read' | 'warnings' | 'table'>
+export type WorkbookParseSummary = Pick<OfficialsWorkbookParseResult, 'read' | 'warnings' | 'table'>
 
 export const readOfficialsTable = (sheets: readonly Sheet[], options: WorkbookParseOptions) =>
   readTable(sheets, buildPersonnelImportFormat(options.units, options.today), options)
 
 /** Reads all rows. It needs no database and changes nothing. */
-export function parseOfficialSheets(sheets: readonly Sheet[], options: WorkbookParseOptions): WorkbookReading {
+export function parseOfficialSheets(
+  sheets: readonly Sheet[],
+  options: WorkbookParseOptions,
+): OfficialsWorkbookParseResult {
   const rows: ParsedOfficialRow[] = []
   const refused: RefusedRow[] = []
   const frame = readEachOfficial(sheets, options, {good: (row) => rows.push(row), refused: (row) => refused.push(row)})
-  return assembleWorkbookReading(frame, rows, refused)
+  return assembleWorkbookParseResult(frame, rows, refused)
 }
 
 /** Combines a parse summary with its rows. Problems with the headings come before the problems of rows. */
-export const assembleWorkbookReading = (
+export const assembleWorkbookParseResult = (
   frame: WorkbookParseSummary,
   rows: ParsedOfficialRow[],
   refused: RefusedRow[],
-): WorkbookReading => ({
+): OfficialsWorkbookParseResult => ({
   ...frame,
   rows,
   refused,

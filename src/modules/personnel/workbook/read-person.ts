@@ -1,11 +1,11 @@
 // Reads the cells with an official's national id, title and names.
 import {readNationalId, readPersonName, readTitle, splitTitle} from '#thai'
 import {personnelColumnHeading} from './columns.ts'
-import {type CellParseResult, invalidCell, validCell, workbookMessage} from './read-cell.ts'
+import {buildWorkbookImportMessage, type CellParseResult, invalidCell, validCell} from './read-cell.ts'
 
 export function readNationalIdCell(text: string): CellParseResult<string> {
   const id = readNationalId(text)
-  return id.ok ? validCell(id.id) : invalidCell(id.problem, workbookMessage('id.compareCard'))
+  return id.ok ? validCell(id.id) : invalidCell(id.problem, buildWorkbookImportMessage('id.compareCard'))
 }
 
 /**
@@ -18,10 +18,10 @@ export function readTitleCell(text: string, firstName: string): CellParseResult<
     return read.ok ? validCell(read.title) : invalidCell(read.problem)
   }
   const split = splitTitle(firstName)
-  if (!split) return invalidCell(missingCellMessage('title'), workbookMessage('title.choices'))
+  if (!split) return invalidCell(missingCellMessage('title'), buildWorkbookImportMessage('title.choices'))
   return invalidCell(
-    workbookMessage('title.glued'),
-    workbookMessage('title.split', {title: split.title, name: split.rest}),
+    buildWorkbookImportMessage('title.glued'),
+    buildWorkbookImportMessage('title.split', {title: split.title, name: split.rest}),
   )
 }
 
@@ -37,11 +37,11 @@ export function readFirstNameCell(text: string, title: string | null): CellParse
 export const readSurnameCell = (text: string): CellParseResult<string> => readName('surname', text)
 
 function readName(field: 'firstName' | 'surname', text: string): CellParseResult<string> {
-  if (text === '') return invalidCell(missingCellMessage(field), workbookMessage(`${field}.none`))
+  if (text === '') return invalidCell(missingCellMessage(field), buildWorkbookImportMessage(`${field}.none`))
   const read = readPersonName(text)
   return read.ok ? validCell(read.name) : invalidCell(read.problem)
 }
 
 /** Builds the error message for a required cell that is empty. */
 export const missingCellMessage = (field: Parameters<typeof personnelColumnHeading>[0]) =>
-  workbookMessage('cell.missing', {column: personnelColumnHeading(field)})
+  buildWorkbookImportMessage('cell.missing', {column: personnelColumnHeading(field)})

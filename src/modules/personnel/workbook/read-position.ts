@@ -12,15 +12,15 @@ import {
   readPositionLevel,
   readPositionType,
 } from '../position/position-level.ts'
-import {type CellParseResult, invalidCell, validCell, workbookMessage} from './read-cell.ts'
+import {buildWorkbookImportMessage, type CellParseResult, invalidCell, validCell} from './read-cell.ts'
 import {missingCellMessage} from './read-person.ts'
 
 export function readPersonnelTypeCell(text: string): CellParseResult<PersonnelType> {
   const type = isBlankOrDash(text) ? civilServant : readPersonnelType(text)
   if (type) return validCell(type)
   return invalidCell(
-    workbookMessage('personnelType.unknown', {value: text}),
-    workbookMessage('choices', {choices: personnelTypes.join(', ')}),
+    buildWorkbookImportMessage('personnelType.unknown', {value: text}),
+    buildWorkbookImportMessage('choices', {choices: personnelTypes.join(', ')}),
   )
 }
 
@@ -28,8 +28,8 @@ export function readStatusCell(text: string): CellParseResult<OfficialStatus> {
   const status = isBlankOrDash(text) ? atWorkStatus : readOfficialStatus(text)
   if (status) return validCell(status)
   return invalidCell(
-    workbookMessage('status.unknown', {value: text}),
-    workbookMessage('choices', {choices: officialStatuses.join(', ')}),
+    buildWorkbookImportMessage('status.unknown', {value: text}),
+    buildWorkbookImportMessage('choices', {choices: officialStatuses.join(', ')}),
   )
 }
 
@@ -60,8 +60,8 @@ export function readLevelCell(
 export function missingPositionTypeError(level: PositionLevel | null) {
   const only = level === null ? null : inferPositionTypeFromLevel(level)
   const hint = only
-    ? workbookMessage('positionType.ofLevel', {level: level!, type: only})
-    : workbookMessage('choices', {choices: positionTypes.join(', ')})
+    ? buildWorkbookImportMessage('positionType.ofLevel', {level: level!, type: only})
+    : buildWorkbookImportMessage('choices', {choices: positionTypes.join(', ')})
   return invalidCell(missingCellMessage('positionType'), hint)
 }
 
@@ -70,12 +70,12 @@ export function missingPositionLevelError(type: PositionType | null) {
     type === null ? positionTypes.flatMap((each) => levelsByPositionType[each]) : levelsByPositionType[type]
   return invalidCell(
     missingCellMessage('positionLevel'),
-    workbookMessage('choices', {choices: [...new Set(choices)].join(', ')}),
+    buildWorkbookImportMessage('choices', {choices: [...new Set(choices)].join(', ')}),
   )
 }
 
 /** Pay in satang; null if there is none. */
 export function readSalaryCell(text: string): CellParseResult<number | null> {
   const read = readBaht(text)
-  return read.ok ? validCell(read.satang) : invalidCell(read.problem, workbookMessage('salary.write'))
+  return read.ok ? validCell(read.satang) : invalidCell(read.problem, buildWorkbookImportMessage('salary.write'))
 }

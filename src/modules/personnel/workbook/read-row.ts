@@ -4,10 +4,16 @@ import {parsePastedAddress} from '#lib'
 import {type CellProblem, type ImportRemark, isBlankOrDash, type TableRow} from '#lib/tables'
 import {addYears, type Day, readPhone, readThaiDate} from '#thai'
 import {findUnusualOfficialValues} from '../official/unusual.ts'
-import {isGroup} from '../unit/unit.ts'
+import {isSubunitWithinOffice} from '../unit/unit.ts'
 import {readCivilPosition} from './civil-position.ts'
 import {type PersonnelColumnField, personnelColumnHeading, personnelWorkbookColumns} from './columns.ts'
-import {type CellParseResult, invalidCell, readOptionalText, validCell, workbookMessage} from './read-cell.ts'
+import {
+  buildWorkbookImportMessage,
+  type CellParseResult,
+  invalidCell,
+  readOptionalText,
+  validCell,
+} from './read-cell.ts'
 import {
   missingCellMessage,
   readFirstNameCell,
@@ -27,11 +33,11 @@ const yearsAhead = 1
 function readDayCell(text: string, field: PersonnelColumnField): CellParseResult<Day> {
   if (text === '')
     return invalidCell(
-      workbookMessage('cell.missing', {column: personnelColumnHeading(field)}),
-      workbookMessage('cell.writeDay'),
+      buildWorkbookImportMessage('cell.missing', {column: personnelColumnHeading(field)}),
+      buildWorkbookImportMessage('cell.writeDay'),
     )
   const read = readThaiDate(text)
-  return read.ok ? validCell(read.day) : invalidCell(read.problem, workbookMessage('cell.writeDay'))
+  return read.ok ? validCell(read.day) : invalidCell(read.problem, buildWorkbookImportMessage('cell.writeDay'))
 }
 
 /** Like `readDayCell`, but null if the cell is empty. */
@@ -41,9 +47,15 @@ const readOptionalDayCell = (text: string, field: PersonnelColumnField): CellPar
 /** A birth date must not be in the future or over a hundred years ago. */
 function checkBirth(birth: Day, today: Day): CellParseResult<Day> {
   if (birth > today)
-    return invalidCell(workbookMessage('day.birthAhead', {day: birth}), workbookMessage('day.checkYear'))
+    return invalidCell(
+      buildWorkbookImportMessage('day.birthAhead', {day: birth}),
+      buildWorkbookImportMessage('day.checkYear'),
+    )
   if (birth < addYears(today, -maxAgeYears))
-    return invalidCell(workbookMessage('day.birthTooLong', {day: birth}), workbookMessage('day.checkYear'))
+    return invalidCell(
+      buildWorkbookImportMessage('day.birthTooLong', {day: birth}),
+      buildWorkbookImportMessage('day.checkYear'),
+    )
   return validCell(birth)
 }
 
@@ -53,11 +65,14 @@ function checkBirth(birth: Day, today: Day): CellParseResult<Day> {
 function checkEntry(entered: Day, birth: Day | null, today: Day): CellParseResult<Day> {
   if (birth !== null && entered < addYears(birth, minEntryAgeYears))
     return invalidCell(
-      workbookMessage('day.entryTooYoung', {day: entered, birth, years: minEntryAgeYears}),
-      workbookMessage('day.checkBoth'),
+      buildWorkbookImportMessage('day.entryTooYoung', {day: entered, birth, years: minEntryAgeYears}),
+      buildWorkbookImportMessage('day.checkBoth'),
     )
   if (entered > addYears(today, yearsAhead))
-    return invalidCell(workbookMessage('day.entryAhead', {day: entered}), workbookMessage('day.checkYear'))
+    return invalidCell(
+      buildWorkbookImportMessage('day.entryAhead', {day: entered}),
+      buildWorkbookImportMessage('day.checkYear'),
+    )
   return validCell(entered)
 }
 
@@ -67,7 +82,10 @@ function readEmailCell(cell: string): CellParseResult<string | null> {
   if (!text.ok || text.value === null) return text
   const address = parsePastedAddress(text.value)
   if (/^[^\s@]+@[^\s@]+$/.test(address)) return validCell(address)
-  return invalidCell(workbookMessage('email.unreadable', {value: text.value}), workbookMessage('email.write'))
+  return invalidCell(
+    buildWorkbookImportMessage('email.unreadable', {value: text.value}),
+    buildWorkbookImportMessage('email.write'),
+  )
 }
 
 /** The result of parsing a row. `read` is null if any cell was rejected. */
@@ -77,7 +95,7 @@ const placeOfColumn = ({column}: CellProblem) => personnelWorkbookColumns.findIn
 
 /** Creates a parser for workbook rows, which reports all invalid cells of a row. */
 export function createOfficialRowParser({units, today}: {units: readonly ImportUnit[]; today: Day}) {
-  const groups = new Set(units.filter(isGroup).map(({id}) => id))
+  const groups = new Set(units.filter(isSubunitWithinOffice).map(({id}) => id))
   const presentIn = presentFields()
   return (row: TableRow<PersonnelColumnField | 'besideName'>): RowOutcome => {
     const cells = createRowCellReader(row)
@@ -86,7 +104,7 @@ export function createOfficialRowParser({units, today}: {units: readonly ImportU
     const position = readCivilPosition(cells)
     const unit = cell('unit')
       ? validCell(cell('group') || cell('unit'))
-      : invalidCell(missingCellMessage('unit'), workbookMessage('unit.write'))
+      : invalidCell(missingCellMessage('unit'), buildWorkbookImportMessage('unit.write'))
     const {title, firstName, surname} = readNameCells(cells)
     const {birthDate, enteredOn} = readBirthAndEntryDates(cells, today)
     const {personnelType, positionNumber, positionTitle, positionType, positionLevel} = position.fields
@@ -117,7 +135,7 @@ export function createOfficialRowParser({units, today}: {units: readonly ImportU
     for (const unusual of findUnusualOfficialValues(null, official, today, false))
       cells.warn(unusual.field, unusual.message)
     if (row.written.besideName)
-      cells.warn('surname', workbookMessage('surname.beside', {text: String(row.written.besideName)}))
+      cells.warn('surname', buildWorkbookImportMessage('surname.beside', {text: String(row.written.besideName)}))
     const present = presentIn((field) => has(field) || (field === 'positionType' && position.typeFromLevel))
     const groupOpen = !has('group') && !groups.has(official.unitId)
     return {read: {row: row.place, official, present, groupOpen, unfilled: position.unfilled}, problems, warnings}

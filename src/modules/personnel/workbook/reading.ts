@@ -53,7 +53,7 @@ export type ParsedOfficialRow = {
 /** A rejected workbook row with its problems. The name and national ID are exactly as written in the file. */
 export type RefusedRow = {row: number; name: string; nationalId: string; problems: readonly CellProblem[]}
 
-export type WorkbookReading = {
+export type OfficialsWorkbookParseResult = {
   /** The number of officials in the file, including refused rows. */
   read: number
   rows: ParsedOfficialRow[]

@@ -1,7 +1,7 @@
 // Finds units by name. It recognises common informal names and abbreviations, but does no fuzzy matching.
 import {normaliseForMatching} from '#lib/tables'
 import {cleanText} from '#thai'
-import {isGroup} from '../unit/unit.ts'
+import {isSubunitWithinOffice} from '../unit/unit.ts'
 
 /**
  * A unit as imports see it. `parentId` is the unit that it belongs to, and `barred` is the reason why the uploading
@@ -36,7 +36,8 @@ export function createUnitLookup(units: readonly ImportUnit[]) {
       found.push(it)
     return found
   }
-  const officeOf = (unit: ImportUnit): ImportUnit => [unit, ...above(unit)].find((each) => !isGroup(each)) ?? unit
+  const officeOf = (unit: ImportUnit): ImportUnit =>
+    [unit, ...above(unit)].find((each) => !isSubunitWithinOffice(each)) ?? unit
   const provinceOf = (unit: ImportUnit) =>
     above(unit)
       .at(-1)
@@ -50,9 +51,13 @@ export function createUnitLookup(units: readonly ImportUnit[]) {
     expandUnitName(name),
     normaliseForMatching(abbreviation ?? ''),
   ])
-  const called = index((unit) => (isGroup(unit) ? groupKeys(unit, officeOf(unit)) : officeKeys(unit, provinceOf(unit))))
-  const stems = index((unit) => (isGroup(unit) || unit.parentId === null ? [] : [stemOf(unit)]))
-  const offices = index((unit) => (isGroup(unit) || unit.parentId === null ? [] : [expandUnitName(unit.name)]))
+  const called = index((unit) =>
+    isSubunitWithinOffice(unit) ? groupKeys(unit, officeOf(unit)) : officeKeys(unit, provinceOf(unit)),
+  )
+  const stems = index((unit) => (isSubunitWithinOffice(unit) || unit.parentId === null ? [] : [stemOf(unit)]))
+  const offices = index((unit) =>
+    isSubunitWithinOffice(unit) || unit.parentId === null ? [] : [expandUnitName(unit.name)],
+  )
   const find = (text: string) =>
     [exact, called].map((it) => it.get(normaliseForMatching(text)) ?? it.get(expandUnitName(text))).find(Boolean)
   return {

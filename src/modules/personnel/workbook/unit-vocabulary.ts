@@ -1,7 +1,7 @@
 // Vocabularies that resolve the names of offices and groups in workbook cells to unit ids.
-import {findSimilarNames, type UnknownValueError, type Vocabulary} from '#lib/tables'
-import {isGroup} from '../unit/unit.ts'
-import {workbookMessage} from './read-cell.ts'
+import {type ColumnAllowedValues, findSimilarNames, type UnknownValueError} from '#lib/tables'
+import {isSubunitWithinOffice} from '../unit/unit.ts'
+import {buildWorkbookImportMessage} from './read-cell.ts'
 import {createUnitLookup, expandUnitName, type ImportUnit} from './unit-lookup.ts'
 
 /** Converts units for an import, marking those that are closed or that the uploading user may not use. */
@@ -31,12 +31,15 @@ const stripSubheading = (text: string) =>
  * Builds the vocabularies of the two unit columns. `unit` accepts an office, or a group whose name is unique; `group`
  * accepts a group within the row's unit.
  */
-export function buildUnitVocabularies(units: readonly ImportUnit[]): {unit: Vocabulary; group: Vocabulary} {
+export function buildUnitColumnAllowedValues(units: readonly ImportUnit[]): {
+  unit: ColumnAllowedValues
+  group: ColumnAllowedValues
+} {
   const lookup = createUnitLookup(units)
   const usable = units.filter(({barred}) => !barred)
   const choiceOf = (unit: ImportUnit) => ({
     value: unit.id,
-    label: isGroup(unit) ? `${unit.name} ${lookup.officeOf(unit).name}` : unit.name,
+    label: isSubunitWithinOffice(unit) ? `${unit.name} ${lookup.officeOf(unit).name}` : unit.name,
   })
   const officesOf = (some: readonly ImportUnit[]) =>
     some.map((unit) => lookup.above(unit)[0]?.name ?? unit.name).join(', ')
@@ -53,8 +56,8 @@ export function buildUnitVocabularies(units: readonly ImportUnit[]): {unit: Voca
     return {
       hint:
         names.length === 0
-          ? workbookMessage('unit.noneAlike')
-          : workbookMessage('unit.nearest', {names: names.join(', ')}),
+          ? buildWorkbookImportMessage('unit.noneAlike')
+          : buildWorkbookImportMessage('unit.nearest', {names: names.join(', ')}),
       choices: () => [...new Set([...near, ...among])].map(choiceOf),
     }
   }
@@ -68,32 +71,36 @@ export function buildUnitVocabularies(units: readonly ImportUnit[]): {unit: Voca
     const named = lookup.named(value)
     const open = named.filter(({barred}) => !barred)
     if (open.length === 1) return open[0]!.id
-    if (named.length === 0) return {problem: workbookMessage('unit.unknown', {value}), ...suggestionsFor(value, usable)}
+    if (named.length === 0)
+      return {problem: buildWorkbookImportMessage('unit.unknown', {value}), ...suggestionsFor(value, usable)}
     if (open.length === 0) return barredOf(named, value)
     return {
-      problem: workbookMessage('unit.several', {value, offices: officesOf(open)}),
-      hint: workbookMessage('unit.chooseOffice'),
+      problem: buildWorkbookImportMessage('unit.several', {value, offices: officesOf(open)}),
+      hint: buildWorkbookImportMessage('unit.chooseOffice'),
     }
   }
 
   function readGroup(value: string, unitId: string | null): string | UnknownValueError {
-    const named = lookup.named(value).filter(isGroup)
+    const named = lookup.named(value).filter(isSubunitWithinOffice)
     const within = lookup.byId.get(unitId ?? '')
     // Skip validating the group if its office is unknown.
     if (!within) return ''
     if (value === 'ไม่มี' || lookup.named(value).includes(within)) return within.id
-    const isWithin = (unit: ImportUnit) => isGroup(unit) && lookup.above(unit).includes(within)
+    const isWithin = (unit: ImportUnit) => isSubunitWithinOffice(unit) && lookup.above(unit).includes(within)
     const own = (named.length > 0 ? named : lookup.named(`กลุ่ม${value}`)).filter(isWithin)
     const open = own.filter(({barred}) => !barred)
     if (open.length === 1) return open[0]!.id
     const values = {value, office: within.name}
     if (open.length > 1)
-      return {problem: workbookMessage('group.several', values), hint: workbookMessage('group.useAbbreviation')}
+      return {
+        problem: buildWorkbookImportMessage('group.several', values),
+        hint: buildWorkbookImportMessage('group.useAbbreviation'),
+      }
     if (own.length > 0) return barredOf(own, value)
     const question = {...suggestionsFor(value, usable.filter(isWithin)), scope: within.name}
-    if (named.length === 0) return {problem: workbookMessage('group.unknown', values), ...question}
-    const problem = workbookMessage('group.elsewhere', {...values, offices: officesOf(named)})
-    return {...question, problem, hint: workbookMessage('group.checkBoth')}
+    if (named.length === 0) return {problem: buildWorkbookImportMessage('group.unknown', values), ...question}
+    const problem = buildWorkbookImportMessage('group.elsewhere', {...values, offices: officesOf(named)})
+    return {...question, problem, hint: buildWorkbookImportMessage('group.checkBoth')}
   }
 
   function officesIn(line: string): string[] {
@@ -101,7 +108,7 @@ export function buildUnitVocabularies(units: readonly ImportUnit[]): {unit: Voca
     const text = stripSubheading(
       line.replace(/(?:โดย|เรียน|เสนอ(?:ต่อ)?|(?<!ขน)ส่ง(?:ให้|ถึง|ที่)?)[ :]*(?=สำนัก|สน[งจ]|ที่ทำการ|กลุ่ม).*/, ''),
     )
-    const isOffice = (unit: ImportUnit) => !isGroup(unit) && unit.parentId !== null
+    const isOffice = (unit: ImportUnit) => !isSubunitWithinOffice(unit) && unit.parentId !== null
     const byWord = () => text.split(' ').flatMap((word) => lookup.named(word))
     const lookups = [lookup.named(text), lookup.abbreviated(text), lookup.mentioned(text), byWord()]
     const found = lookups.map((some) => some.filter(isOffice)).find((some) => some.length > 0) ?? []
@@ -110,12 +117,12 @@ export function buildUnitVocabularies(units: readonly ImportUnit[]): {unit: Voca
     return [...new Set((found.some(isOurs) ? found.filter(isOurs) : found).map(({name}) => name))]
   }
 
-  const isGroupLine = (text: string) => /^(?:กลุ่ม|ฝ่าย)/.test(text) || lookup.named(text).some(isGroup)
+  const isGroupLine = (text: string) => /^(?:กลุ่ม|ฝ่าย)/.test(text) || lookup.named(text).some(isSubunitWithinOffice)
   return {
     unit: {name: 'unit', all: usable.map(choiceOf), read: readUnit, inLine: officesIn},
     group: {
       name: 'group',
-      all: usable.filter(isGroup).map(choiceOf),
+      all: usable.filter(isSubunitWithinOffice).map(choiceOf),
       read: readGroup,
       inLine: (line) => [stripSubheading(line)].filter(isGroupLine),
     },

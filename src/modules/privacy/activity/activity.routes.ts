@@ -5,7 +5,7 @@ import {showDocument} from '#services/documents'
 import {loadTimeline} from '#services/history'
 import {listRoutes} from '#services/lists'
 import {type Ctx, formGroup, pageHead, type Routes, show, translatorFor} from '#web'
-import {describeCopiedColumns} from '../copy/copy.text.ts'
+import {describePersonalDataColumns} from '../copy/copy.text.ts'
 import {requireOwnProvinceId} from '../law.ts'
 import {buildPrivacyDocument, privacyDocumentView} from '../paper.ts'
 import {type PrivacyCardBuilder, privacyCrumb} from '../privacy.ts'
@@ -132,7 +132,7 @@ async function showOne(ctx: Ctx, deps: Deps): Promise<void> {
       : [],
     cards: [
       {title: t('processing.one'), facts: describeProcessingActivity(it, t)},
-      {title: t('processing.columns'), facts: await describeCopiedColumns(deps, it.key, lang)},
+      {title: t('processing.columns'), facts: await describePersonalDataColumns(deps, it.key, lang)},
     ].filter(({facts}) => facts.length > 0),
     files: null,
     panels: [],

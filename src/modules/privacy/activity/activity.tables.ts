@@ -24,14 +24,17 @@ export const dataCopyExclusionReasons = [
  * record may be the row itself. Both the person and any user who makes the copy for them must be allowed to read the
  * record. If `isHis` is set, the person's own permission is not checked.
  */
-export type DataCopyPermission = {subjects: string[]; by: string; isHis?: true}
+export type PersonalDataCopyPermission = {subjects: string[]; by: string; isHis?: true}
 
 /**
  * Decides whether a table's rows are included when a person requests a copy of their personal data. The value is a
  * reason for excluding the rows, a permission check, or `himself`, which includes the rows only if the person downloads
  * the copy personally.
  */
-export type DataCopyRule = (typeof dataCopyExclusionReasons)[number] | 'himself' | DataCopyPermission
+export type PersonalDataCopyInclusionRule =
+  | (typeof dataCopyExclusionReasons)[number]
+  | 'himself'
+  | PersonalDataCopyPermission
 
 const selfOnly = 'himself'
 const inFile = {subjects: ['OfficialDocument'], by: 'officialId'}
@@ -118,20 +121,25 @@ const builtInActivities = {
   centre: {link: 'centre', matter_bar: 'centre'},
   gifts: {gift: selfOnly, interest: selfOnly, post_change: {subjects: ['PostChange'], by: 'id'}},
   privacy: {data_request: selfOnly},
-} satisfies Record<string, Record<string, DataCopyRule>>
+} satisfies Record<string, Record<string, PersonalDataCopyInclusionRule>>
 
 export type BuiltInActivityCode = keyof typeof builtInActivities
 export const builtInActivityCodes = Object.keys(builtInActivities) as BuiltInActivityCode[]
 
 const tablePrefixes = builtInActivityCodes
   .flatMap((code) =>
-    Object.entries<DataCopyRule>(builtInActivities[code]).map(([prefix, copied]) => ({code, prefix, copied})),
+    Object.entries<PersonalDataCopyInclusionRule>(builtInActivities[code]).map(([prefix, copied]) => ({
+      code,
+      prefix,
+      copied,
+    })),
   )
   .map((place, rank) => ({...place, rank}))
   .sort((one, other) => other.prefix.length - one.prefix.length)
 
 /** Finds the processing activity and copy rule of a table, or returns undefined if it belongs to no activity. */
-export const findTableActivity = (table: string) => tablePrefixes.find(({prefix}) => table.startsWith(prefix))
+export const findProcessingActivityForTable = (table: string) =>
+  tablePrefixes.find(({prefix}) => table.startsWith(prefix))
 
 export const hasPersonIdColumn = (columns: readonly string[]): boolean =>
   columns.some((column) => /(^|_)(official|account)_id$/.test(column))

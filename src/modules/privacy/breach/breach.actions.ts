@@ -10,7 +10,7 @@ import {
 } from '#core'
 import {conflict, invalidField} from '#lib'
 import {sheetMediaTypes, writeWorkbook} from '#lib/sheets'
-import {archiveIssuedDocument, attachSignedOriginal, type OriginalInput} from '#services/documents'
+import {archiveIssuedDocument, attachSignedOriginal, type SignedOriginalScanInput} from '#services/documents'
 import {attachUploads, storeFile} from '#services/files'
 import {removeScans} from '#services/from-paper'
 import {describeEventType, listReadableEvents, loadReadableRecordSets, toEventFilter} from '#services/history'
@@ -139,7 +139,13 @@ export async function updateBreachDetails(
  * Records and archives a breach notice or supplement. An incomplete notice is accepted, because meeting the deadline
  * matters more and missing parts can follow in a supplement.
  */
-async function send(tx: Tx, deps: Deps, row: BreachTable, on: Day, input: Partial<BreachTable> & OriginalInput) {
+async function send(
+  tx: Tx,
+  deps: Deps,
+  row: BreachTable,
+  on: Day,
+  input: Partial<BreachTable> & SignedOriginalScanInput,
+) {
   const {scan, signerChanges, ...changes} = input
   const missing = listUnwrittenNoticeParts(row)
   const earlier = noticeCompletedOn(row)

@@ -1,6 +1,6 @@
 // The fields of a breach's forms, and the rules between them.
 import type {Tx} from '#core'
-import type {OriginalInput} from '#services/documents'
+import type {SignedOriginalScanInput} from '#services/documents'
 import {bangkokDay, bangkokInstant, type Day, formatInstant, readClockTime} from '#thai'
 import {field, type Input} from '#web'
 import {buildFieldError, multipleChoiceSchema, requiredText, thaiDate} from '#web/fields'
@@ -58,8 +58,8 @@ export const dataSubjectNotificationFields = {
 export type BreachDetailsInput = Input<typeof breachDetailFields>
 export type BreachNoticeInput = Omit<Input<typeof breachNoticeFields>, 'withoutReason'> & {
   withoutReason?: boolean
-} & OriginalInput
-export type BreachSupplementInput = Input<typeof breachSupplementFields> & OriginalInput
+} & SignedOriginalScanInput
+export type BreachSupplementInput = Input<typeof breachSupplementFields> & SignedOriginalScanInput
 export type DataSubjectNotificationInput = Input<typeof dataSubjectNotificationFields>
 
 type Moment = Pick<Tx, 'now' | 'today'>

@@ -3,12 +3,12 @@ import {notFound, readJson} from '#lib'
 import {headingBlock, textBlock} from '#services/approvals'
 import {
   type DocumentAuthorAccess,
+  type DocumentAuthorGuard,
   type DocumentTemplate,
   findSignedOriginal,
   listDocumentEditions,
   loadDocumentEdition,
   parseArchivedLetterNumber,
-  type RequireAuthor,
 } from '#services/documents'
 import {bangkokDateTime, bangkokDay, formatDay} from '#thai'
 import {buildPrivacyLetter, privacyDocumentView} from '../paper.ts'
@@ -41,7 +41,7 @@ function natureOf({kinds, nature, persons}: BreachTable): string {
 export const breachPrintPages = {notice: 'notice', supplement: 'notice?draft=supplement', telling: 'telling'}
 
 const authorOf =
-  (page: string, stageOf: (row: BreachTable) => DocumentAuthorAccess['stage']): RequireAuthor =>
+  (page: string, stageOf: (row: BreachTable) => DocumentAuthorAccess['stage']): DocumentAuthorGuard =>
   async (_, db, {ability}, id) => {
     const row = await breaches.require(db, ability, id, 'edit')
     if (row.destroyedOn) throw notFound()

@@ -9,9 +9,9 @@ import {
   showIssuedDocument,
 } from '#services/documents'
 import {listFileViews} from '#services/files'
-import {buildScanOptions, wrongScansField} from '#services/from-paper'
+import {buildScanOptions, mistakenlyAttachedScansField} from '#services/from-paper'
 import {loadTimeline} from '#services/history'
-import {listRoutes, plainList} from '#services/lists'
+import {defineSimpleListPage, listRoutes} from '#services/lists'
 import {bangkokDateTime, bangkokDay, formatInstant} from '#thai'
 import {
   type Ctx,
@@ -120,7 +120,7 @@ function breachFormRoutes(router: Routes, deps: Deps): void {
     fields: {
       ...breachDetailFields,
       completedOn: field.actDay({optional: true}),
-      wrongScans: wrongScansField,
+      wrongScans: mistakenlyAttachedScansField,
       reason: field.textarea(2000, {label: 'dataBreach.removalReason', optional: true, rows: 2}),
     },
     async widgets({id}, t) {
@@ -217,7 +217,7 @@ export function breachRoutes(router: Routes, deps: Deps): void {
 }
 
 const breachList = (deps: Deps) =>
-  plainList(deps, {
+  defineSimpleListPage(deps, {
     path: breachesPath,
     messages: 'dataBreach',
     lead: 'dataBreach.lead',

@@ -60,7 +60,7 @@ export const listMissingNoticeParts = (row: BreachTable): string[] =>
   row.partsMissing === null ? listUnwrittenNoticeParts(row) : readJson(row.partsMissing)
 
 /** Whether a letter of this date was sent by the notice's due date, or no later than the first notice. */
-export const isSentInTime = ({dueAt, notifiedAt}: BreachTable, day: Day): boolean =>
+export const isBreachLetterOnTime = ({dueAt, notifiedAt}: BreachTable, day: Day): boolean =>
   day <= bangkokDay(dueAt) || day <= bangkokDay(notifiedAt ?? dueAt)
 
 /**
@@ -70,7 +70,7 @@ export const isSentInTime = ({dueAt, notifiedAt}: BreachTable, day: Day): boolea
 export function noticeCompletedOn(row: BreachTable): Day | null | undefined {
   if (row.notifiedAt === null || listMissingNoticeParts(row).length > 0) return null
   const lastSentOn = row.lastSentOn ?? bangkokDay(row.notifiedAt)
-  return row.completedOn ?? (isSentInTime(row, lastSentOn) ? lastSentOn : undefined)
+  return row.completedOn ?? (isBreachLetterOnTime(row, lastSentOn) ? lastSentOn : undefined)
 }
 
 /**

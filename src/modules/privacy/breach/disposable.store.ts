@@ -4,7 +4,7 @@
 import {type Ability, type Reader, translator} from '#core'
 import {shortIdCode} from '#lib'
 import {deleteResultsOfRecords} from '#modules/compliance'
-import {type DisposableRecordType, wipeServiceData} from '#services/disposal'
+import {type DisposableRecordType, wipeDataAttachedToRecords} from '#services/disposal'
 import {bangkokDay} from '#thai'
 import {breachRuleSubject} from '../rule-subject.store.ts'
 import {breaches} from './breach.store.ts'
@@ -66,7 +66,7 @@ export const disposableBreaches: DisposableRecordType = {
   },
   lock: (tx, id) => breaches.locked(tx, id, null),
   async destroy(tx, id) {
-    await wipeServiceData(tx, {[breachSubject]: [id]})
+    await wipeDataAttachedToRecords(tx, {[breachSubject]: [id]})
     await deleteResultsOfRecords(tx, breachRuleSubject.subject.name, [id])
     const left = {title: translator('th')('disposal.placeholder'), destroyedOn: tx.today}
     await breaches.update(tx, await breaches.locked(tx, id, null), {...clearedFields, ...left})

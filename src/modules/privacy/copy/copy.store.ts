@@ -3,7 +3,7 @@
 import {type Expression, sql} from 'kysely'
 import {type Ability, asUntypedDatabase, type Deps, type Reader, readSchemaLines, recordKinds} from '#core'
 import {selectReadableIds} from '#services/history'
-import {type DataCopyPermission, findTableActivity} from '../activity/activity.tables.ts'
+import {findProcessingActivityForTable, type PersonalDataCopyPermission} from '../activity/activity.tables.ts'
 
 export type PersonalDataRow = Record<string, unknown>
 
@@ -19,16 +19,16 @@ const toCamelCase = (name: string) => name.replace(/_(\w)/g, (_, letter: string)
  * Lists the tables whose rows may appear in a copy of personal data. A table comes before the tables whose names start
  * with its name.
  */
-export async function listCopiedTables(db: Reader) {
+export async function listPersonalDataExportTables(db: Reader) {
   return (await readSchemaLines(db)).flatMap((line) => {
     const [name = '', ...columns] = line.split(' ')
-    const place = findTableActivity(name)
+    const place = findProcessingActivityForTable(name)
     const isCopied = place?.copied === 'himself' || typeof place?.copied === 'object'
     return place && isCopied ? [{...place, table: toCamelCase(name), columns: columns.map(toCamelCase)}] : []
   })
 }
 
-export type CopiedTable = Awaited<ReturnType<typeof listCopiedTables>>[number]
+export type TableInPersonalDataCopy = Awaited<ReturnType<typeof listPersonalDataExportTables>>[number]
 
 export const listDataSubjectAccountIds = async (db: Reader, officialId: string): Promise<string[]> =>
   (await db.selectFrom('account').select('id').where('officialId', '=', officialId).execute()).map(({id}) => id)
@@ -53,7 +53,7 @@ const selectDisclosableOrderLines = (db: Reader) =>
 function buildReadableCondition(
   deps: Deps,
   column: string,
-  {subjects, isHis}: Omit<DataCopyPermission, 'by'>,
+  {subjects, isHis}: Omit<PersonalDataCopyPermission, 'by'>,
   {his, bearer}: DataSubject,
 ) {
   const all = subjects.map((subject) => {
@@ -73,7 +73,7 @@ function buildReadableCondition(
  * has no such column.
  */
 function findOwnerColumn(
-  {table, columns}: CopiedTable,
+  {table, columns}: TableInPersonalDataCopy,
   {officialId, accountIds}: DataSubject,
 ): [string, string[]] | null {
   if (table === 'official') return ['id', [officialId]]
@@ -81,7 +81,12 @@ function findOwnerColumn(
   return columns.includes('accountId') ? ['accountId', accountIds] : null
 }
 
-async function loadCurrentRows(deps: Deps, it: CopiedTable, among: [string, string[]][], gate?: Expression<boolean>) {
+async function loadCurrentRows(
+  deps: Deps,
+  it: TableInPersonalDataCopy,
+  among: [string, string[]][],
+  gate?: Expression<boolean>,
+) {
   if (among.every(([, ids]) => ids.length === 0)) return []
   const rows: PersonalDataRow[] = await asUntypedDatabase(deps.db)
     .selectFrom(it.table as 'any')
@@ -107,9 +112,9 @@ const pickPeriod = ({roundId, fiscalYear}: PersonalDataRow = {}): PersonalDataRo
 export async function loadPersonalDataRows(
   deps: Deps,
   person: DataSubject,
-): Promise<(CopiedTable & {rows: PersonalDataRow[]})[]> {
-  const tables = await listCopiedTables(deps.db)
-  const found = new Map<CopiedTable, PersonalDataRow[]>()
+): Promise<(TableInPersonalDataCopy & {rows: PersonalDataRow[]})[]> {
+  const tables = await listPersonalDataExportTables(deps.db)
+  const found = new Map<TableInPersonalDataCopy, PersonalDataRow[]>()
   for (const it of tables) {
     const owner = findOwnerColumn(it, person)
     const {copied} = it

@@ -9,9 +9,14 @@ import {
   tryDecryptNationalId,
 } from '#modules/personnel'
 import {loadApprovalKinds} from '#services/approvals'
-import {findTrailFieldLabel, formatAuditFieldValue, getReferencedRecordType, type RecordNames} from '#services/history'
+import {
+  findTrailFieldLabel,
+  formatAuditFieldValue,
+  getReferencedRecordType,
+  type RecordNameLookup,
+} from '#services/history'
 import type {Lang} from '#thai'
-import {type CopiedTable, listCopiedTables, type PersonalDataRow} from './copy.store.ts'
+import {listPersonalDataExportTables, type PersonalDataRow, type TableInPersonalDataCopy} from './copy.store.ts'
 
 /** The foreign key columns that are shown as the name of the referenced record, each with the record's type. */
 const referenceColumns: Record<string, string> = {
@@ -52,25 +57,25 @@ const labelAt = (key: string): unknown =>
 const isMessage = (key: string) => typeof labelAt(key) === 'string'
 const hasCopyMessage = (group: string, name: string) => isMessage(`held.${group}.${name}`)
 
-const tableSubject = ({table}: CopiedTable) => table.charAt(0).toUpperCase() + table.slice(1)
+const tableSubject = ({table}: TableInPersonalDataCopy) => table.charAt(0).toUpperCase() + table.slice(1)
 
 /**
  * Returns the message prefix that the pages for a table's records use, or the table's name if there are no such pages.
  */
-const findTableMessages = (deps: Deps, it: CopiedTable) => ({
+const findTableMessages = (deps: Deps, it: TableInPersonalDataCopy) => ({
   messages: recordKinds(deps).get(labelSubjectByTable[it.table] ?? tableSubject(it))?.messages ?? it.table,
 })
 
 const labelSubjectByTable: Record<string, string> = {planActivity: 'IndividualPlan', difference: 'Comparison'}
 
-export function copiedTableLabel(deps: Deps, it: CopiedTable, lang: Lang): string {
+export function copiedTableLabel(deps: Deps, it: TableInPersonalDataCopy, lang: Lang): string {
   const label = hasCopyMessage('table', it.table)
     ? `held.table.${it.table}`
     : recordKinds(deps).get(tableSubject(it))?.label
   return translator(lang)(label ?? `processing.own.${it.code}.name`)
 }
 
-function copiedColumnLabel(deps: Deps, it: CopiedTable, column: string, lang: Lang): string {
+function copiedColumnLabel(deps: Deps, it: TableInPersonalDataCopy, column: string, lang: Lang): string {
   const t = translator(lang)
   const kind = findTableMessages(deps, it)
   if (hasCopyMessage(it.table, column)) return t(`held.${it.table}.${column}`)
@@ -80,8 +85,10 @@ function copiedColumnLabel(deps: Deps, it: CopiedTable, column: string, lang: La
 }
 
 /** Lists the personal data columns in the tables of one activity, for the record of processing activities. */
-export async function describeCopiedColumns(deps: Deps, code: string, lang: Lang) {
-  const tables = (await listCopiedTables(deps.db)).filter((it) => it.code === code && hasCopyMessage('table', it.table))
+export async function describePersonalDataColumns(deps: Deps, code: string, lang: Lang) {
+  const tables = (await listPersonalDataExportTables(deps.db)).filter(
+    (it) => it.code === code && hasCopyMessage('table', it.table),
+  )
   return tables.map((it) => ({
     label: copiedTableLabel(deps, it, lang),
     value: it.columns
@@ -91,7 +98,10 @@ export async function describeCopiedColumns(deps: Deps, code: string, lang: Lang
 }
 
 /** Loads the names of the units, committees, appraisal rounds and personnel orders that the rows refer to by ID. */
-export async function loadReferencedRecordNames(deps: Deps, rows: readonly PersonalDataRow[]): Promise<RecordNames> {
+export async function loadReferencedRecordNames(
+  deps: Deps,
+  rows: readonly PersonalDataRow[],
+): Promise<RecordNameLookup> {
   const names = new Map<string, string>()
   for (const [column, subject] of Object.entries(referenceColumns)) {
     const ids = [...new Set(rows.flatMap((row) => (row[column] ? String(row[column]) : [])))]
@@ -126,10 +136,10 @@ const booleanColumnPattern =
 
 function formatColumnValue(
   deps: Deps,
-  it: CopiedTable,
+  it: TableInPersonalDataCopy,
   row: PersonalDataRow,
   column: string,
-  names: RecordNames,
+  names: RecordNameLookup,
 ): string | null {
   const value = row[column]
   const t = translator('th')
@@ -175,7 +185,7 @@ function parseIfJsonArray(value: unknown): unknown {
  */
 async function valuesByModule(
   {db, modules}: Deps,
-  {table}: CopiedTable,
+  {table}: TableInPersonalDataCopy,
   row: PersonalDataRow,
 ): Promise<[string[], string[][]]> {
   if (table === 'mandate' && row.matters) {
@@ -193,9 +203,9 @@ async function valuesByModule(
 /** Formats one database row of personal data as pairs of a readable label and a value. */
 export async function describePersonalDataRow(
   deps: Deps,
-  it: CopiedTable,
+  it: TableInPersonalDataCopy,
   row: PersonalDataRow,
-  names: RecordNames,
+  names: RecordNameLookup,
 ): Promise<string[][]> {
   const first = Object.keys(labelAt('held.field') ?? {})
   const place = (column: string) => (first.indexOf(column) + 1 || first.length + 1) + (column.endsWith('At') ? 1000 : 0)

@@ -3,7 +3,7 @@
 import {type Ability, type Reader, translator} from '#core'
 import {shortIdCode} from '#lib'
 import {deleteResultFollowUps} from '#modules/compliance'
-import {type DisposableRecordType, wipeServiceData} from '#services/disposal'
+import {type DisposableRecordType, wipeDataAttachedToRecords} from '#services/disposal'
 import {dataRequests} from './request.store.ts'
 import {requestSubject} from './request.ts'
 
@@ -36,7 +36,7 @@ export const disposableRequests: DisposableRecordType = {
   lock: (tx, id) => dataRequests.locked(tx, id, null),
   async destroy(tx, id) {
     await deleteResultFollowUps(tx, [id])
-    await wipeServiceData(tx, {[requestSubject]: [id]})
+    await wipeDataAttachedToRecords(tx, {[requestSubject]: [id]})
     const emptied = {officialId: null, contact: null, words: null, identifiedBy: null, answer: null, letter: null}
     const left = {applicant: translator('th')('disposal.placeholder'), destroyedOn: tx.today}
     await dataRequests.update(tx, await dataRequests.locked(tx, id, null), {...emptied, ...left})

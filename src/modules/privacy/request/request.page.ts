@@ -8,12 +8,12 @@ import {type PrivacyCardBuilder, privacyCrumb} from '../privacy.ts'
 import {canWithdrawDataRequest} from './request.actions.ts'
 import {dataRequests, listOpenDataRequests, listPendingFileCorrections} from './request.store.ts'
 import {
-  copyAvailableUntil,
+  dataRequestPath,
+  getDataCopyDownloadDeadline,
   isCopyAvailable,
   ownDataLinks,
   type RequestTable,
   requestBadge,
-  requestPath,
   requestSubject,
   requestsPath,
 } from './request.ts'
@@ -21,7 +21,7 @@ import {
 const pageSize = 50
 
 const toListItem = (row: RequestTable, today: Day, lang: Lang, t = translator(lang)) => ({
-  href: requestPath(row.id) as string | null,
+  href: dataRequestPath(row.id) as string | null,
   name: row.applicant,
   kind: t(`dataRequest.kind.${row.kind}`),
   receivedOn: row.receivedOn,
@@ -48,7 +48,7 @@ async function correctionItems(deps: Deps, {ability}: Caller, lang: Lang) {
   )
 }
 
-export const requestCard: PrivacyCardBuilder = async (deps, caller, lang) => {
+export const buildPendingDataRequestsCard: PrivacyCardBuilder = async (deps, caller, lang) => {
   if (!canSome(caller.ability, 'know', requestSubject)) return null
   const t = translator(lang)
   const today = deps.clock.today()
@@ -101,8 +101,8 @@ export async function requestsPage(deps: Deps, caller: Caller, before: string | 
 
 export function requestPage(row: RequestTable, {ability}: Caller, today: Day, lang: Lang) {
   const t = translator(lang)
-  const path = requestPath(row.id)
-  const until = copyAvailableUntil(row)
+  const path = dataRequestPath(row.id)
+  const until = getDataCopyDownloadDeadline(row)
   const may = (action: Action<'DataRequest'>) => can(ability, action, requestSubject, row)
   const link = (name: string, href: string, next = false) => ({label: t(`dataRequest.way.${name}`), href, next})
   const day = (on: Day | null) => on && formatDay(on, lang, 'long')

@@ -6,7 +6,7 @@ import {archiveIssuedDocument, type DocumentTemplate} from '#services/documents'
 import {type Day, formatDay} from '#thai'
 import {buildPrivacyLetter, privacyDocumentView} from '../paper.ts'
 import {dataRequests, requestById} from './request.store.ts'
-import {copyAvailableUntil, requestPath, requestSubject} from './request.ts'
+import {dataRequestPath, getDataCopyDownloadDeadline, requestSubject} from './request.ts'
 
 const templateName = 'data-request-answer'
 
@@ -21,7 +21,7 @@ async function buildAnswerLetter(deps: Deps, db: Reader, id: string, signedOn?: 
   const row = await requestById(db, id)
   if (!row?.answeredOn || row.destroyedOn) return null
   const kindName = translator('th')(`dataRequest.kind.${row.kind}`)
-  const until = copyAvailableUntil(row)
+  const until = getDataCopyDownloadDeadline(row)
   const where = row.channel === 'page' ? 'ที่หน้าคำขอของท่านในระบบ' : 'ที่กลุ่มงานบริหารทรัพยากรบุคคล สำนักงานจังหวัด'
   const letter = {
     name: templateName,
@@ -30,7 +30,7 @@ async function buildAnswerLetter(deps: Deps, db: Reader, id: string, signedOn?: 
     on: signedOn ?? row.answeredOn,
     to: row.applicant,
     letter: row.letter,
-    back: requestPath(id),
+    back: dataRequestPath(id),
   }
   return buildPrivacyLetter(deps, db, letter, {
     kind: `data-request-${row.state}`,
@@ -53,7 +53,7 @@ export const answerTemplate: DocumentTemplate = {
     if (!answeredOn || destroyedOn) throw notFound()
     return {
       record: {subject: requestSubject, subjectId: id, unitId},
-      href: `${requestPath(id)}/letter`,
+      href: `${dataRequestPath(id)}/letter`,
       stage: 'unsigned',
     }
   },

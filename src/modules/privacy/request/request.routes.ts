@@ -3,7 +3,7 @@ import {conflict, forbidden, notFound, shortIdCode} from '#lib'
 import {showDestroyedRecord} from '#services/disposal'
 import {listDuplicateRegistryNumberQuestions, showDocument, showIssuedDocument} from '#services/documents'
 import {listFileViews} from '#services/files'
-import {buildScanOptions, wrongScansField} from '#services/from-paper'
+import {buildScanOptions, mistakenlyAttachedScansField} from '#services/from-paper'
 import {loadTimeline, parseBeforeCursor} from '#services/history'
 import {listRoutes} from '#services/lists'
 import {
@@ -41,9 +41,9 @@ import {
 import {requestPage, requestsPage} from './request.page.ts'
 import {answerTemplate} from './request.paper.ts'
 import {dataRequests, requestById} from './request.store.ts'
-import {type RequestTable, requestPath, requestSubject, requestsPath, stopProcessingKinds} from './request.ts'
+import {dataRequestPath, type RequestTable, requestSubject, requestsPath, stopProcessingKinds} from './request.ts'
 
-const requestRoute = requestPath(':id')
+const requestRoute = dataRequestPath(':id')
 const requestCrumbs = (t: Translate) => [privacyCrumb(t), {label: t('dataRequest.many'), href: requestsPath}]
 const answerVariant = ({kind, officialId}: RequestTable) => (kind !== 'see' ? kind : officialId ? 'copy' : 'public')
 
@@ -74,7 +74,7 @@ export function requestRoutes(router: Routes, deps: Deps): void {
     load(ctx: Ctx) {
       if (!canSome(ctx.state.caller.ability, 'ask', requestSubject)) throw forbidden()
     },
-    redirect: requestPath,
+    redirect: dataRequestPath,
     flash: 'dataRequest.received',
     created: true as const,
   })
@@ -89,7 +89,7 @@ export function requestRoutes(router: Routes, deps: Deps): void {
     run: (tx, _, {kind, words}) => submitOwnDataRequest(tx, deps, kind, words),
   })
   form('new', {
-    path: requestPath('new'),
+    path: dataRequestPath('new'),
     load(ctx) {
       if (!canSome(ctx.state.caller.ability, 'record', requestSubject)) throw forbidden()
     },
@@ -100,7 +100,7 @@ export function requestRoutes(router: Routes, deps: Deps): void {
       ...(await findApplicantOfficial(deps.db, await requireOwnProvinceId(deps.db), input)).problems,
     ],
     run: (tx, _, input) => recordDataRequest(tx, deps, input),
-    redirect: requestPath,
+    redirect: dataRequestPath,
     flash: 'dataRequest.received',
     created: true,
   })
@@ -122,28 +122,28 @@ export function requestRoutes(router: Routes, deps: Deps): void {
     values: () => ({answeredOn: deps.clock.today()}),
     page: (row, t) => ({
       lead: t(`dataRequest.answering.${answerVariant(row)}`, {name: row.applicant}),
-      back: requestPath(row.id),
+      back: dataRequestPath(row.id),
     }),
     check: (input, row) => validateDataRequestAnswer(input, row, deps.clock.today()),
     questions: ({id}, {letter, answeredOn}) =>
       listDuplicateRegistryNumberQuestions(deps.db, letter, answeredOn, {kind: answerTemplate.name, subjectId: id}),
     run: (tx, {id}, input) => answerDataRequest(tx, deps, id, input),
-    redirect: (_, {id}) => requestPath(id),
+    redirect: (_, {id}) => dataRequestPath(id),
   })
   form('receipt', {
     path: `${requestRoute}/receipt`,
     load: loadById(deps, dataRequests, 'redate'),
     ...correctionForm(deps, dataRequestReceiptCorrection),
-    fields: {receivedOn: field.actDay(), wrongScans: wrongScansField, reason: field.text(500)},
+    fields: {receivedOn: field.actDay(), wrongScans: mistakenlyAttachedScansField, reason: field.text(500)},
     widgets: scanWidget,
     values: ({receivedOn}) => ({receivedOn}),
     async follows(db, {id}, t) {
       const row = await requestById(db, id)
       return row ? [{label: t('dataRequest.one'), value: t('dataRequest.due', {day: row.dueOn})}] : []
     },
-    page: ({id}) => ({back: requestPath(id)}),
+    page: ({id}) => ({back: dataRequestPath(id)}),
     check: ({receivedOn}) => validateDateNotInFuture('receivedOn', receivedOn, deps.clock.today()),
-    redirect: (_, {id}) => requestPath(id),
+    redirect: (_, {id}) => dataRequestPath(id),
   })
   form('withdrawal', {
     path: `${requestRoute}/withdrawal`,
@@ -153,13 +153,13 @@ export function requestRoutes(router: Routes, deps: Deps): void {
       return row
     },
     ...withdrawalForm(deps, dataRequestWithdrawal),
-    fields: {wrongScans: wrongScansField, reason: correctionReason},
+    fields: {wrongScans: mistakenlyAttachedScansField, reason: correctionReason},
     widgets: scanWidget,
     page: ({id, answeredOn}, t) => ({
-      back: requestPath(id),
+      back: dataRequestPath(id),
       ...(answeredOn && {title: t('dataRequest.way.answerWithdrawal'), lead: t('dataRequest.answerWithdrawalLead')}),
     }),
-    redirect: (_, {id}) => requestPath(id),
+    redirect: (_, {id}) => dataRequestPath(id),
   })
   router.get(requestRoute, (ctx) => showRequest(ctx, deps))
   router.get(`${requestRoute}/letter`, async (ctx) => {
@@ -182,7 +182,7 @@ async function recordAndBuildCopy(ctx: Ctx, deps: Deps) {
   const {id} = await loadById(deps, dataRequests, 'copy')(ctx)
   const {caller} = ctx.state
   const row = await transact(deps, caller, (tx) => recordCopyDownload(tx, id))
-  return buildPersonalDataCopy(deps, caller, {...row, back: requestPath(id)})
+  return buildPersonalDataCopy(deps, caller, {...row, back: dataRequestPath(id)})
 }
 
 async function showRequest(ctx: Ctx, deps: Deps): Promise<void> {

@@ -12,7 +12,7 @@ import {
   translator,
   visible,
 } from '#core'
-import {requestPath, requestSubject} from './request.ts'
+import {dataRequestPath, requestSubject} from './request.ts'
 
 declare module '#core' {
   interface Permissions {
@@ -40,7 +40,7 @@ export const dataRequests = entity('dataRequest', {
   page: {
     label: 'dataRequest.one',
     messages: 'dataRequest',
-    href: requestPath,
+    href: dataRequestPath,
     confidential: true,
     abilities({allow, forbid, provinces, actor: {officialId}}) {
       const keepers = provinces('privacy-officer', 'head-of-office')

@@ -44,7 +44,7 @@ declare module '#core' {
 
 export const requestSubject = 'DataRequest'
 export const requestsPath = `${privacyPath}/requests`
-export const requestPath = (id: string): string => `${requestsPath}/${id}`
+export const dataRequestPath = (id: string): string => `${requestsPath}/${id}`
 
 /** Returns the links with which an official can make requests about their own data. */
 export const ownDataLinks = (officialId: string) => ({
@@ -61,11 +61,11 @@ export const ownDataLinks = (officialId: string) => ({
 const copyDays = 30
 
 /** Returns the last date on which the copy can be downloaded, or null if the request grants no copy. */
-export const copyAvailableUntil = ({kind, state, officialId, answeredOn}: RequestTable): Day | null =>
+export const getDataCopyDownloadDeadline = ({kind, state, officialId, answeredOn}: RequestTable): Day | null =>
   kind === 'see' && state === 'granted' && officialId && answeredOn ? addDays(answeredOn, copyDays) : null
 
 export const isCopyAvailable = (request: RequestTable, today: Day): boolean =>
-  today <= (copyAvailableUntil(request) ?? '')
+  today <= (getDataCopyDownloadDeadline(request) ?? '')
 
 export function requestBadge({state, dueOn}: {state: string; dueOn: Day}, today: Day, t: Translate) {
   if (state !== 'waiting')

@@ -19,7 +19,7 @@ import {
 import {
   type DisposalLineTable,
   type DisposalTable,
-  directToGovernorKinds,
+  directToGovernorRetentionKinds,
   disposalApprovalKindName,
   disposalPath,
   disposalSubject,
@@ -142,7 +142,7 @@ const requestApproval = (
   submitForApproval(tx, deps, {
     matter: disposalApprovalKindName,
     subjectId: id,
-    route: directToGovernorKinds.includes(kind) ? 'direct' : null,
+    route: directToGovernorRetentionKinds.includes(kind) ? 'direct' : null,
     note,
     proposedOn,
   })

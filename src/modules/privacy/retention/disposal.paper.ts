@@ -15,6 +15,7 @@ import {buildBodyFromStandardWording} from '#services/documents'
 import {type Day, formatDay} from '#thai'
 import {disposalById, disposals, listDisposalLines} from './retention.store.ts'
 import {
+  calculateRetentionEndDate,
   type DisposalLineTable,
   type DisposalTable,
   disposalPath,
@@ -22,7 +23,6 @@ import {
   formatDisposalNumber,
   isDisposalProposable,
   minimumPeriodText,
-  retainedUntil,
 } from './retention.ts'
 
 const thai = translator('th')
@@ -47,9 +47,11 @@ export const buildDisposalListTable = (
   ],
   rows: rows.map((row, at) => [
     numericCell(String(at + 1)),
-    ...[row.reference, formatShortDate(row.endedOn), formatShortDate(retainedUntil(row.endedOn, list.years))].map(
-      documentCell,
-    ),
+    ...[
+      row.reference,
+      formatShortDate(row.endedOn),
+      formatShortDate(calculateRetentionEndDate(row.endedOn, list.years)),
+    ].map(documentCell),
     ...(fateOf ? [documentCell(fateOf(row))] : []),
   ]),
 })

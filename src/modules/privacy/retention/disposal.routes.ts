@@ -12,14 +12,15 @@ import {
 } from '#services/approvals'
 import {buildDraftLinksNotice, showDocument} from '#services/documents'
 import {loadTimeline} from '#services/history'
-import {listRoutes, plainList} from '#services/lists'
+import {defineSimpleListPage, listRoutes} from '#services/lists'
 import {bangkokDay, formatDay} from '#thai'
 import {type Ctx, fact, field, formGroup, listPage, loadById, pageHead, type Routes, show, translatorFor} from '#web'
-import {requiredTickedIds} from '#web/fields'
+import {requiredCheckboxIdsSchema} from '#web/fields'
 import * as act from './disposal.actions.ts'
 import {buildDisposalListTable, disposalListTitle} from './disposal.paper.ts'
 import {disposals, listDisposalLines} from './retention.store.ts'
 import {
+  calculateRetentionEndDate,
   type DisposalLineTable,
   type DisposalTable,
   disposalApprovalKindName,
@@ -34,7 +35,6 @@ import {
   maxDisposalLines,
   minimumPeriodText,
   newDisposalPath,
-  retainedUntil,
   retentionCrumbs,
   retentionPageHead,
   retentionPath,
@@ -58,7 +58,7 @@ function listingRoutes(router: Routes, deps: Deps): void {
     fields: {
       records: field.custom(
         {kind: 'checkboxes', label: 'disposal.new.records', help: 'disposal.new.help'},
-        requiredTickedIds(),
+        requiredCheckboxIdsSchema(),
       ),
       proposedOn: proposedOnField,
       note,
@@ -173,7 +173,7 @@ export function disposalRoutes(router: Routes, deps: Deps): void {
 const formatListTitle = (list: DisposalTable, t: Translate) => t('disposal.title', {number: formatDisposalNumber(list)})
 
 const disposalList = (deps: Deps) =>
-  plainList(deps, {
+  defineSimpleListPage(deps, {
     path: disposalsPath,
     messages: 'disposal',
     allows: (ability) => canSome(ability, 'read', retentionPeriodSubject),
@@ -263,7 +263,7 @@ async function showList(ctx: Ctx, deps: Deps): Promise<void> {
       reference: row.reference,
       href: hrefOf?.(row.recordId) ?? null,
       endedOn: row.endedOn,
-      keptUntil: retainedUntil(row.endedOn, list.years),
+      keptUntil: calculateRetentionEndDate(row.endedOn, list.years),
       fate: fateOf(row),
       badge: {
         label: textOf(row),

@@ -3,7 +3,12 @@ import {conflict, forbidden, invalidField} from '#lib'
 import {arabicDigits, type Day} from '#thai'
 import {lockRetention} from './disposal.actions.ts'
 import {legalHolds} from './retention.store.ts'
-import {holdSubject, listDisposableKinds, loadDisposalOperations, temporaryDataSettings} from './retention.ts'
+import {
+  holdSubject,
+  listDisposableKinds,
+  loadDisposalOperations,
+  temporaryDataRetentionSettingKeys,
+} from './retention.ts'
 
 export const legalHoldScopes = ['record', 'person', 'kind'] as const
 export type LegalHoldScope = (typeof legalHoldScopes)[number]
@@ -14,7 +19,8 @@ export type LegalHoldScope = (typeof legalHoldScopes)[number]
  */
 export async function listHoldableKinds(deps: Deps, ability: Ability, unitId: string | null, scope: LegalHoldScope) {
   const may = (kind: string) => can(ability, 'place', holdSubject, {unitId, kind})
-  if (scope !== 'record') return [...listDisposableKinds(deps), ...Object.keys(temporaryDataSettings)].filter(may)
+  if (scope !== 'record')
+    return [...listDisposableKinds(deps), ...Object.keys(temporaryDataRetentionSettingKeys)].filter(may)
   const found: string[] = []
   for (const kind of listDisposableKinds(deps).filter(may))
     if (canSome(ability, 'read', (await loadDisposalOperations(deps, kind)).subject)) found.push(kind)

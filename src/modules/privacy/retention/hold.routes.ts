@@ -23,13 +23,13 @@ import {
   formatLegalHoldName,
   holdPath,
   holdSubject,
-  holdsPath,
+  legalHoldsPath,
   retentionCrumbs,
   retentionPageHead,
   stripNameTitles,
 } from './retention.ts'
 
-const newPath = (scope: LegalHoldScope) => `${holdsPath}/new/${scope}`
+const newPath = (scope: LegalHoldScope) => `${legalHoldsPath}/new/${scope}`
 
 /**
  * Lists the record types that the form for a new hold offers. Returns null if the user may not place a hold of this
@@ -43,7 +43,7 @@ async function listKindChoices({state: {caller}}: Ctx, deps: Deps, scope: LegalH
 }
 
 export function holdRoutes(router: Routes, deps: Deps): void {
-  listRoutes(router, deps, {path: holdsPath, view: 'privacy/retention/holds', page: (ctx) => loadHolds(ctx, deps)})
+  listRoutes(router, deps, {path: legalHoldsPath, view: 'privacy/retention/holds', page: (ctx) => loadHolds(ctx, deps)})
   newHoldRoutes(router, deps)
   router.get(holdPath(':id'), (ctx) => showHold(ctx, deps))
   const form = formGroup<LegalHoldTable>(router, deps, {

@@ -10,14 +10,14 @@ import {
   maxRetentionYears,
   minimumPeriodText,
   newDisposalPath,
-  periodPath,
   retentionCrumbs,
   retentionKinds,
   retentionLaw,
   retentionPageHead,
   retentionPath,
+  retentionPeriodPath,
   retentionPeriodSubject,
-  temporaryDataSettings,
+  temporaryDataRetentionSettingKeys,
 } from './retention.ts'
 
 /**
@@ -37,7 +37,7 @@ export function periodRoutes(router: Routes, deps: Deps): void {
     above: (_, t) => retentionCrumbs('retention', t),
   })
   form('period', {
-    path: periodPath(':kind'),
+    path: retentionPeriodPath(':kind'),
     async load(ctx: Ctx) {
       const found = retentionKinds.find(({kind, years}) => kind === ctx.params.kind && years !== null)
       if (!found || !canSome(ctx.state.caller.ability, 'edit', retentionPeriodSubject)) throw notFound()
@@ -74,7 +74,9 @@ async function showPeriods(ctx: Ctx, deps: Deps): Promise<void> {
     listOfficeRetentionPeriods(db),
     findRootUnitId(db),
     legalHolds.all(db, ability).where('scope', '=', 'kind').where('releasedOn', 'is', null).execute(),
-    Promise.all(Object.values(temporaryDataSettings).map((key) => readSetting(db, key, deps.clock.today()))),
+    Promise.all(
+      Object.values(temporaryDataRetentionSettingKeys).map((key) => readSetting(db, key, deps.clock.today())),
+    ),
   ])
   const row = (kind: string, method: string, period: string, basis: string) => ({
     kind,
@@ -95,10 +97,10 @@ async function showPeriods(ctx: Ctx, deps: Deps): Promise<void> {
     const basis = set ? t('retention.basis.own', {reason: set.reason}) : t(`rules.certainty.${retentionLaw.certainty}`)
     return {
       ...row(kind, 'list', t('retention.years', {years: set?.years ?? years}), basis),
-      change: canSome(ability, 'edit', retentionPeriodSubject) ? periodPath(kind) : null,
+      change: canSome(ability, 'edit', retentionPeriodSubject) ? retentionPeriodPath(kind) : null,
     }
   })
-  const copies = Object.keys(temporaryDataSettings).map((kind, at) =>
+  const copies = Object.keys(temporaryDataRetentionSettingKeys).map((kind, at) =>
     row(kind, 'night', t('retention.days', {days: days[at] ?? 0}), t(`retention.basis.${kind}`)),
   )
   show(ctx, deps, 'privacy/retention/periods', {

@@ -11,10 +11,10 @@ import {
   visible,
   withEvents,
 } from '#core'
-import {requestRecordInCondition} from '#services/approvals'
+import {buildRequestRecordIdFilter} from '#services/approvals'
 import {
   activeDisposalStates,
-  directToGovernorKinds,
+  directToGovernorRetentionKinds,
   disposalPath,
   disposalSubject,
   formatDisposalNumber,
@@ -53,7 +53,7 @@ function abilities({allow, provinces, units, actor}: Abilities): void {
   allow('read', retentionPeriodSubject, of(...approvers, ...retentionKinds.flatMap(({lister}) => lister ?? [])))
   allow('edit', retentionPeriodSubject, of('privacy-officer'))
   for (const role of approvers) {
-    const approverScope = {...of(role), ...(role !== 'governor' && {kind: {$nin: directToGovernorKinds}})}
+    const approverScope = {...of(role), ...(role !== 'governor' && {kind: {$nin: directToGovernorRetentionKinds}})}
     allow('read', disposalSubject, approverScope)
     allow('read', holdSubject, {scope: {$ne: 'person'}, ...approverScope})
   }
@@ -89,7 +89,7 @@ export const disposals = entity('disposal', {
     table: 'disposal',
     href: disposalPath,
     ownRequests: (db, ability) =>
-      requestRecordInCondition(
+      buildRequestRecordIdFilter(
         db
           .selectFrom('disposal')
           .select('id')

@@ -3,7 +3,7 @@
 import type {Deps, Role, Translate} from '#core'
 import {notFound} from '#lib'
 import shipped from '#rules/parameters/retention.json' with {type: 'json'}
-import type {DisposableContent, DisposableRecordType} from '#services/disposal'
+import type {DisposableRecordSearchContent, DisposableRecordType} from '#services/disposal'
 import type {LegalHoldTable} from '#services/jobs'
 import {addDays, addYears, buildNormalisedSearchText, type Day, nameWithoutTitle, splitTitle} from '#thai'
 import {pageHead} from '#web'
@@ -56,12 +56,12 @@ export const disposalApprovalKindName = 'disposal-list'
 export const recordDestructionJobName = 'retention.destroy'
 
 export const retentionPath = `${privacyPath}/retention`
-export const periodPath = (kind: string): string => `${retentionPath}/${kind}`
+export const retentionPeriodPath = (kind: string): string => `${retentionPath}/${kind}`
 export const disposalsPath = `${privacyPath}/disposals`
 export const disposalPath = (id: string): string => `${disposalsPath}/${id}`
-export const newDisposalPath = (kind: string): string => `${periodPath(kind)}/list`
-export const holdsPath = `${privacyPath}/holds`
-export const holdPath = (id: string): string => `${holdsPath}/${id}`
+export const newDisposalPath = (kind: string): string => `${retentionPeriodPath(kind)}/list`
+export const legalHoldsPath = `${privacyPath}/holds`
+export const holdPath = (id: string): string => `${legalHoldsPath}/${id}`
 
 export const maxRetentionYears = 100
 export const maxDisposalLines = 500
@@ -86,13 +86,16 @@ export const minimumPeriodText = (t: Translate): string =>
  */
 export const retentionKinds = shipped.kinds as {kind: string; years: number | null; lister?: Role; direct?: true}[]
 
-export const directToGovernorKinds = retentionKinds.flatMap(({kind, direct}) => (direct ? kind : []))
+export const directToGovernorRetentionKinds = retentionKinds.flatMap(({kind, direct}) => (direct ? kind : []))
 
 /**
  * Maps each type of temporary data to the setting that holds its retention in days. This data is not an official
  * record, so a nightly job deletes it unless its type is under a legal hold.
  */
-export const temporaryDataSettings = {'working-copy': 'imports.keptDays', 'traffic-log': 'traffic.keptDays'} as const
+export const temporaryDataRetentionSettingKeys = {
+  'working-copy': 'imports.keptDays',
+  'traffic-log': 'traffic.keptDays',
+} as const
 
 export const listDisposableKinds = ({modules}: Pick<Deps, 'modules'>): string[] =>
   retentionKinds.map(({kind}) => kind).filter((kind) => modules.some(({disposables: disposes}) => disposes?.[kind]))
@@ -110,13 +113,13 @@ export function loadDisposalOperations({modules}: Pick<Deps, 'modules'>, kind: s
 }
 
 /** The last day on which a record is kept. */
-export const retainedUntil = (endedOn: Day, years: number): Day => addYears(endedOn, years)
+export const calculateRetentionEndDate = (endedOn: Day, years: number): Day => addYears(endedOn, years)
 
 /** Returns the cut-off date: the retention period has expired for records that ended on or before that date. */
 export function retentionCutoffDate(today: Day, years: number): Day {
   // A period that ends on 28 February may have begun on 28 or 29 February.
   const day = addYears(today, -years)
-  return retainedUntil(day, years) < today ? day : addDays(day, -1)
+  return calculateRetentionEndDate(day, years) < today ? day : addDays(day, -1)
 }
 
 /**
@@ -137,7 +140,10 @@ export function mayMentionPerson(text: string, person: string): boolean {
   )
 }
 
-export const isUnderLegalHold = ({ids, words}: DisposableContent, holds: readonly LegalHoldTable[]): boolean =>
+export const isUnderLegalHold = (
+  {ids, words}: DisposableRecordSearchContent,
+  holds: readonly LegalHoldTable[],
+): boolean =>
   holds.some(
     ({scope, recordId, person}) =>
       scope === 'kind' ||
@@ -161,7 +167,7 @@ export const disposalBadge = ({state}: DisposalTable, t: Translate) => ({
   label: t(`disposal.state.${state}`),
 })
 
-const pages = {retention: retentionPath, disposal: disposalsPath, hold: holdsPath}
+const pages = {retention: retentionPath, disposal: disposalsPath, hold: legalHoldsPath}
 
 export const retentionCrumbs = (page: keyof typeof pages, t: Translate) => [
   privacyCrumb(t),

@@ -5,7 +5,7 @@ import type {RuleSubject} from '#core/rules'
 import {daysBetween} from '#thai'
 import {flushTrafficLog, startTrafficWriter} from './recorder.ts'
 import {purgeExpiredTraffic} from './traffic.actions.ts'
-import {findLogCompleteSince, findTrafficLog, trafficLogs} from './traffic.store.ts'
+import {findGaplessLogStartDate, findTrafficLog, trafficLogs} from './traffic.store.ts'
 import {trafficLogSubject, trafficPath, wallClockDate} from './traffic.ts'
 
 const label = {th: 'ข้อมูลจราจรทางคอมพิวเตอร์', en: 'traffic log'}
@@ -40,7 +40,7 @@ const logRuleSubject: RuleSubject = {
     )
       return []
     const since = (day: string) => Math.max(0, daysBetween(day, today))
-    const facts = {oldestKeptDays: since(await findLogCompleteSince(db, log, today)), loggedDays: since(log.beganOn)}
+    const facts = {oldestKeptDays: since(await findGaplessLogStartDate(db, log, today)), loggedDays: since(log.beganOn)}
     return [{id: log.id, unitId: log.unitId, label: label.th, facts}]
   },
 }

@@ -10,7 +10,7 @@ import {flushTrafficLog} from './recorder.ts'
 import {
   deleteTrafficEntries,
   findFirstTrafficDate,
-  findLogCompleteSince,
+  findGaplessLogStartDate,
   findTrafficLog,
   streamTrafficEntries,
   trafficLogs,
@@ -43,7 +43,7 @@ export const purgeExpiredTraffic: JobRunner = async (deps, {caller, signal}) => 
   const isHeld = (holds: {scope: string}[]) => holds.some(({scope}) => scope === 'kind')
   const goesOn = await transact(deps, caller, async (tx) => {
     const log = await trafficLogs.locked(tx, id, null)
-    const since = await findLogCompleteSince(tx.db, log, today)
+    const since = await findGaplessLogStartDate(tx.db, log, today)
     const held = isHeld(await listActiveLegalHolds(tx.db, 'traffic-log'))
     const wholeFrom = held || since > retainedFrom ? since : retainedFrom
     const changes = {wholeFrom, oldestOn: await findFirstTrafficDate(tx.db, wholeFrom)}

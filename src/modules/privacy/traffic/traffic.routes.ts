@@ -1,6 +1,6 @@
 import {canSome, type Deps} from '#core'
 import {invalidField, notFound} from '#lib'
-import {exportSheetFile, type Sheet} from '#services/lists'
+import {exportSheetFile, type SpreadsheetExport} from '#services/lists'
 import {readSetting} from '#services/settings'
 import {addDays, bangkokDateTime, bangkokDay, bangkokInstant, formatDay} from '#thai'
 import {type Ctx, field, formGroup, type Input, type Routes, sendWorkbook, translatorFor} from '#web'
@@ -50,7 +50,7 @@ async function exportTrafficWorkbook(ctx: Ctx, deps: Deps, {fromDay, toDay, reas
       }
   }
   const columns = ['day', 'time', 'actor', 'account', 'address', 'method', 'page', 'status']
-  const sheet: Sheet = {
+  const sheet: SpreadsheetExport = {
     name: t('traffic.one'),
     sheet: t('traffic.sheet'),
     headings: columns.map((name) => t(`traffic.column.${name}`)),

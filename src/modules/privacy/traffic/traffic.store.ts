@@ -89,7 +89,7 @@ export const deleteTrafficEntries = (db: Writer, ids: string[]) =>
  * Returns the date since which the log has no gaps. This is later than `log.wholeFrom` if entries that the nightly job
  * retained have since disappeared.
  */
-export async function findLogCompleteSince(
+export async function findGaplessLogStartDate(
   db: Reader,
   log: {wholeFrom: Day; oldestOn: Day | null},
   today: Day,

@@ -14,7 +14,12 @@ import {splitTrimmedLines} from '../assessor/assessor.ts'
 import type {AssessorTable} from '../assessor/tables.ts'
 import type {EarlierImprovement, ImprovementActionTable} from '../improvement/tables.ts'
 import type {StandardsEdition} from '../standard/standard.ts'
-import {assessmentApprovalKindName, isBeingAmended, isFromReceivedReport, isSelfAssessment} from './assessment.ts'
+import {
+  assessmentApprovalKindName,
+  isBeingAmended,
+  isFromExternalAssessorReport,
+  isSelfAssessment,
+} from './assessment.ts'
 import {findExternalAssessmentKind} from './external-kind.ts'
 import {
   averageScoresByStandard,
@@ -23,7 +28,7 @@ import {
   listEditionPractices,
 } from './practice-score.ts'
 import type {PracticeScoreTable, QualityAssessmentTable} from './tables.ts'
-import {statedVerdict} from './verdict.ts'
+import {getManuallyEnteredVerdict} from './verdict.ts'
 
 export type AssessmentReportData = {
   row: QualityAssessmentTable
@@ -38,7 +43,7 @@ export type AssessmentReportData = {
 
 type Assessor = Pick<AssessorTable, 'name' | 'post' | 'office'> & {leads: boolean}
 
-export const assessorText = (row: Pick<QualityAssessmentTable, 'kind'>): string =>
+export const formatAssessedByText = (row: Pick<QualityAssessmentTable, 'kind'>): string =>
   isSelfAssessment(row)
     ? 'หน่วยตรวจสอบภายในประเมินตนเอง'
     : `ประเมินโดย${findExternalAssessmentKind(row.kind)?.name.th ?? row.kind}`
@@ -145,7 +150,7 @@ export function buildAssessmentReportBody(reported: AssessmentReportData, frozen
           : listEarlierRecommendations(reported.earlier)),
       ],
     },
-    optional: {ปีงบประมาณ: String(row.fiscalYear), วิธีประเมิน: assessorText(row)},
+    optional: {ปีงบประมาณ: String(row.fiscalYear), วิธีประเมิน: formatAssessedByText(row)},
   })
 }
 
@@ -172,7 +177,8 @@ const scoreTable = (
  */
 function describeDates(row: QualityAssessmentTable, frozen?: DocumentBody) {
   const {startsOn, completedOn, dueOn, onPaper} = row
-  const isKnown = !isFromReceivedReport(row) && startsOn < (completedOn ?? '') && !(onPaper === 1 && startsOn === dueOn)
+  const isKnown =
+    !isFromExternalAssessorReport(row) && startsOn < (completedOn ?? '') && !(onPaper === 1 && startsOn === dueOn)
   if (isKnown) return {label: periodLabel, value: `${formatShortDate(startsOn)} ถึง ${formatShortDate(completedOn)}`}
   // Earlier versions also called a single date a period.
   const hasPeriod = frozen?.blocks.some(
@@ -189,7 +195,7 @@ function buildAssessorRows({row, scores, team}: AssessmentReportData) {
   const label = 'ผู้ประเมิน'
   if (isSelfAssessment(row))
     return [{label, value: [...new Set(scores.map(({recordedByName}) => recordedByName))].join(', ')}]
-  if (isFromReceivedReport(row)) return splitTrimmedLines(row.assessorNames).map((value) => ({label, value}))
+  if (isFromExternalAssessorReport(row)) return splitTrimmedLines(row.assessorNames).map((value) => ({label, value}))
   if (team.length === 0) return [{label, value: findExternalAssessmentKind(row.kind)?.name.th ?? row.kind}]
   return team
     .toSorted((a, b) => Number(b.leads) - Number(a.leads))
@@ -202,7 +208,7 @@ function buildAssessorRows({row, scores, team}: AssessmentReportData) {
 function buildFactRows(reported: AssessmentReportData, isOldLayout: boolean, frozen?: DocumentBody) {
   const {row, by, scores} = reported
   const result = calculateAssessmentResult(scores, by.scale)
-  const verdict = statedVerdict(row, scores)
+  const verdict = getManuallyEnteredVerdict(row, scores)
   const score = result ? `ร้อยละ ${result.percent.toFixed(1)}` : row.statedScore && `คะแนน ${row.statedScore}`
   return [
     {label: 'มาตรฐานที่ใช้ประเมิน', value: by.name.th},
@@ -277,7 +283,7 @@ const buildPlanBlocks = (title: string, actions: readonly ImprovementActionTable
 function listEarlierRecommendations(actions: readonly EarlierImprovement[]): DocumentBlock[] {
   const rows = actions.map(({kind, fiscalYear, practice, recommendation, remedy, ownerName, dueOn}) =>
     [
-      `${assessorText({kind})} ปีงบประมาณ พ.ศ. ${fiscalYear}`,
+      `${formatAssessedByText({kind})} ปีงบประมาณ พ.ศ. ${fiscalYear}`,
       `${practice} ${recommendation ?? remedy}`.trim(),
       remedy === recommendation ? 'ดำเนินการตามข้อเสนอแนะ' : remedy,
       ownerName ?? '-',

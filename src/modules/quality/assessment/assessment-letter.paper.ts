@@ -19,9 +19,9 @@ import {assessmentById, assessments} from './assessment.store.ts'
 import {assessmentPath, assessmentSubject, isAssessmentCompleted} from './assessment.ts'
 import {
   assessmentTitle,
-  assessorText,
   buildAssessmentReportBody,
   countImprovementsLackingOwnerOrDate,
+  formatAssessedByText,
   removeLegacyCalculatedVerdict,
 } from './assessment-document.ts'
 import {assessmentLetterKind, readPreviousLetterReference} from './previous-letter.ts'
@@ -58,7 +58,7 @@ export const assessmentLetter: DocumentTemplate = {
       unitId: row.unitId,
       shipped: defaultWording,
       required: {ผลการประเมิน: wasSentByEarlierVersion ? results : removeLegacyCalculatedVerdict(results, row)},
-      optional: {หน่วยตรวจสอบ: names.unit, ปีงบประมาณ: String(row.fiscalYear), วิธีประเมิน: assessorText(row)},
+      optional: {หน่วยตรวจสอบ: names.unit, ปีงบประมาณ: String(row.fiscalYear), วิธีประเมิน: formatAssessedByText(row)},
     })
     const day = row.sentOn ?? deps.clock.today()
     const sheet = buildMemorandumModel({

@@ -10,7 +10,7 @@ import {
   submitForApproval,
   withdrawReturnedRequest,
 } from '#services/approvals'
-import {archiveIssuedDocument, attachSignedOriginal, type OriginalInput} from '#services/documents'
+import {archiveIssuedDocument, attachSignedOriginal, type SignedOriginalScanInput} from '#services/documents'
 import type {AssessmentSendingInput} from './assessment.fields.ts'
 import {assessments} from './assessment.store.ts'
 import {
@@ -23,7 +23,7 @@ import {buildAssessmentReportBody, extractComparableResults} from './assessment-
 import {assessmentLetter} from './assessment-letter.paper.ts'
 import {scoresOfAssessments} from './practice-score.store.ts'
 import {readAssessmentReportData} from './read-report.ts'
-import {statedVerdict} from './verdict.ts'
+import {getManuallyEnteredVerdict} from './verdict.ts'
 
 /**
  * Freezes the report and submits it to the governor.
@@ -82,7 +82,7 @@ export async function sendAssessment(
   tx: Tx,
   deps: Deps,
   id: string,
-  {sentOn, sentLetter, version, ...original}: AssessmentSendingInput & OriginalInput,
+  {sentOn, sentLetter, version, ...original}: AssessmentSendingInput & SignedOriginalScanInput,
 ): Promise<void> {
   const row = await assessments.lockForUpdate(tx, id, 'edit', version)
   if (row.reportedOn === null || isBeingAmended(row)) throw conflict('assessment.problem.notReported')
@@ -90,7 +90,8 @@ export async function sendAssessment(
   if (sentOn < row.reportedOn) throw invalidField('sentOn', 'assessment.problem.beforeReport', {day: row.reportedOn})
   // Older Mukda versions calculated a verdict automatically. If no person stated a verdict, the calculated verdict is
   // cleared before the letter is first sent.
-  const isUnstated = row.sentOn === null && statedVerdict(row, await scoresOfAssessments(tx.db, [id])) === null
+  const isUnstated =
+    row.sentOn === null && getManuallyEnteredVerdict(row, await scoresOfAssessments(tx.db, [id])) === null
   await assessments.change(tx, row, {sentOn, sentLetter, ...(isUnstated && {conclusion: null})}, 'sent')
   await archiveIssuedDocument(tx, deps, assessmentLetter, id, {on: sentOn})
   const record = {subject: assessmentSubject, subjectId: id, unitId: row.unitId}

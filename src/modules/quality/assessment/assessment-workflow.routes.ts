@@ -19,7 +19,7 @@ import {
   recommendationValues,
   validateRecommendations,
 } from '../improvement/recommendation.fields.ts'
-import {findBand} from '../standard/bands.ts'
+import {findScoreBandForPercent} from '../standard/bands.ts'
 import {readVerdictScoreBands} from '../standard/edition-choice.store.ts'
 import {requireStandardsEdition} from '../standard/standard.ts'
 import {
@@ -201,7 +201,8 @@ function conclusionRoutes(router: Routes, deps: Deps): void {
       const by = requireStandardsEdition(row.edition)
       const scores = await scoresOfAssessments(db, [row.id])
       const result = calculateAssessmentResult(scores, by.scale)
-      const band = result && findBand(await readVerdictScoreBands(db, row.unitId, by), result.percent)?.[row.lang]
+      const band =
+        result && findScoreBandForPercent(await readVerdictScoreBands(db, row.unitId, by), result.percent)?.[row.lang]
       return {
         ...(await page()),
         ...groupRecommendationFields(form),

@@ -2,7 +2,7 @@ import {type Action, can, type Deps, type EventExtras, insertOrRefuse, type NewR
 import {conflict, invalid, invalidField} from '#lib'
 import {invalidateAllAbilities} from '#services/accounts'
 import {withdrawReturnedRequest} from '#services/approvals'
-import {noteLateEntry, type OnPaperHandler} from '#services/from-paper'
+import {logBackdatedActionForAuditors, type OnPaperHandler} from '#services/from-paper'
 import {fiscalYearOf, type Lang} from '#thai'
 import {removeAssessorsAndSample} from '../assessor/selection.actions.ts'
 import {cycleSteps, deleteCycleSteps} from '../cycle/cycle.store.ts'
@@ -34,7 +34,7 @@ import {
   isAssessmentCompleted,
   isAssessmentReportUnsubmitted,
   isBeingAmended,
-  isFromReceivedReport,
+  isFromExternalAssessorReport,
   isOpenForScoring,
   isPastPaperAssessment,
   isSelfAssessment,
@@ -44,7 +44,7 @@ import {findExternalAssessmentKind} from './external-kind.ts'
 import {deleteScores, practiceScores, scoresOfAssessments} from './practice-score.store.ts'
 import {calculateAssessmentResult, findMissingPracticePart, listEditionPractices} from './practice-score.ts'
 import type {PracticeScoreTable, QualityAssessmentTable} from './tables.ts'
-import {findNamedVerdict} from './verdict.ts'
+import {findVerdictThaiLabel} from './verdict.ts'
 
 /**
  * Inserts an assessment.
@@ -217,7 +217,7 @@ export async function concludeAssessment(
     throw invalidField('reportedOn', 'assessment.problem.toPropose')
   const rows = await scoresOfAssessments(tx.db, [id])
   const isOverall = (typedVerdict ?? overall) !== null && acceptsOverallVerdict(row, rows, tx.today)
-  const verdict = typedVerdict ?? (isOverall ? findNamedVerdict(row.edition, overall) : null)
+  const verdict = typedVerdict ?? (isOverall ? findVerdictThaiLabel(row.edition, overall) : null)
   if (isOverall && verdict === null) throw invalidField('overall', 'form.choiceUnknown')
   if (!isOverall) requireCompleteScores(row, rows)
   await saveScoredRecommendations(tx, row, rows)
@@ -280,7 +280,13 @@ export async function completeAssessment(
   // their permissions, so the permission cache is cleared.
   if (!isSelfAssessment(row)) await invalidateAllAbilities(tx)
   if (completedOn && completedOn !== row.completedOn)
-    await noteLateEntry(tx, deps, 'quality-assessment-completed', {subjectId: row.id, unitId: row.unitId}, completedOn)
+    await logBackdatedActionForAuditors(
+      tx,
+      deps,
+      'quality-assessment-completed',
+      {subjectId: row.id, unitId: row.unitId},
+      completedOn,
+    )
 }
 
 /**
@@ -304,6 +310,6 @@ export async function amendAssessment(tx: Tx, id: string, reason: string, versio
   const row = await assessments.lockForUpdate(tx, id, 'propose', version)
   if (!canAmendAssessment(row)) throw conflict('assessment.problem.state')
   const state =
-    !isFromReceivedReport(row) && can(tx.ability, 'conclude', assessmentSubject, row) ? 'scoring' : 'concluded'
+    !isFromExternalAssessorReport(row) && can(tx.ability, 'conclude', assessmentSubject, row) ? 'scoring' : 'concluded'
   await assessments.change(tx, row, {state, document: null}, 'revised', {reason})
 }

@@ -1,18 +1,18 @@
 // The form fields for an assessment and for scoring a single practice.
 import type {Translate} from '#core'
-import {wrongScansField} from '#services/from-paper'
+import {mistakenlyAttachedScansField} from '#services/from-paper'
 import {correctionReason, field, type Input, type Option, type VersionedInput} from '#web'
 import {buildFieldError, choice, optionalChoice, optionalText, wholeNumber} from '#web/fields'
 import {buildRecommendationRowsField} from '../improvement/recommendation.fields.ts'
 import type {ScoringScale} from '../standard/standard.ts'
-import {externalAssessmentForms} from './assessment.ts'
+import {externalAssessmentMethods} from './assessment.ts'
 import {externalAssessmentKinds} from './external-kind.ts'
 import {isLowScore, listAllowedScores} from './practice-score.ts'
 
 export const yearField = field.custom({kind: 'select', label: 'audit.fiscalYear', blank: null}, wholeNumber(2550, 2650))
 
 const formOptions = (t: Translate) =>
-  externalAssessmentForms.map((value) => ({
+  externalAssessmentMethods.map((value) => ({
     value,
     label: t(`assessment.form.${value}`),
     help: t(`assessment.formHelp.${value}`),
@@ -22,7 +22,7 @@ export const externalAssessmentFields = {
   kind: field.custom({kind: 'radios', label: 'assessment.kind'}, choice(externalAssessmentKinds.map(({kind}) => kind))),
   form: field.custom(
     {kind: 'radios', label: 'assessment.form.title', options: formOptions},
-    choice(externalAssessmentForms),
+    choice(externalAssessmentMethods),
   ),
   year: yearField,
   dueOn: field.date({label: 'assessment.dueOn', help: 'assessment.dueOnHelp'}),
@@ -78,7 +78,7 @@ export const receivedReportFields = {
   coversAllStandards: field.checkbox(),
   assessorsConfirmed: field.checkbox(),
   files: field.files(),
-  wrongScans: wrongScansField,
+  wrongScans: mistakenlyAttachedScansField,
   improvementPlanOn: conclusionFields.improvementPlanOn,
   reportedOn: conclusionFields.reportedOn,
   reason: field.asRemovableField(correctionReason),

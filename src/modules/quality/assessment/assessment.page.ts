@@ -4,7 +4,7 @@ import {decisionStateBadge} from '#services/approvals'
 import type {FileView} from '#services/files'
 import {type RecordTimeline, toHistoryViewModel} from '#services/history'
 import {formatDay} from '#thai'
-import {callout, confirmButton, fact, type PageReader, type Panel, pageHead} from '#web'
+import {callout, confirmButton, fact, type PageViewerContext, type Panel, pageHead} from '#web'
 import {splitTrimmedLines} from '../assessor/assessor.ts'
 import {buildPreparationStepRows} from '../cycle/cycle.page.ts'
 import {findPreparationStepLink} from '../cycle/step-work.ts'
@@ -12,7 +12,7 @@ import type {CycleStepTable} from '../cycle/tables.ts'
 import {isImprovementActive, isImprovementPlanned} from '../improvement/improvement.ts'
 import {improvementRows} from '../improvement/improvement-rows.page.ts'
 import type {ImprovementActionTable, ImprovementFollowUpTable} from '../improvement/tables.ts'
-import {notesPath} from '../note/assessor-note.ts'
+import {assessorNotesPath} from '../note/assessor-note.ts'
 import {samplePath} from '../sample/engagement-sample.ts'
 import type {StandardsEdition} from '../standard/standard.ts'
 import {
@@ -20,32 +20,32 @@ import {
   assessmentPath,
   assessmentsPath,
   canAmendAssessment,
-  canHavePendingSteps,
+  canHavePendingPreparationSteps,
   canReopenAssessment,
   hasUnitHadChanceToRespond,
   isAssessmentCompleted,
   isAssessmentReportUnsubmitted,
   isAssessorsTurn,
   isBeingAmended,
-  isFromReceivedReport,
+  isFromExternalAssessorReport,
   isOpenForScoring,
   isSelfAssessment,
   mayWithdrawReport,
   receivedReportPath,
 } from './assessment.ts'
 import {assessmentBadge, assessmentListCrumbs, assessmentName} from './assessment-text.page.ts'
-import {buildPracticeGroups, draftRemarksCallout, incompletePracticesCallout} from './practice-rows.page.ts'
-import {calculateAssessmentResult, findMissingDraftPart} from './practice-score.ts'
+import {buildDraftResultsCallout, buildPracticeGroups, incompletePracticesCallout} from './practice-rows.page.ts'
+import {calculateAssessmentResult, findPracticePartBlockingDraft} from './practice-score.ts'
 import type {PreviousLetter} from './previous-letter.ts'
 import type {PracticeScoreTable, QualityAssessmentTable} from './tables.ts'
-import {statedVerdict} from './verdict.ts'
+import {getManuallyEnteredVerdict} from './verdict.ts'
 
 /**
  * Builds the getting-started links for an external assessor. The audit unit's staff see the preparation steps instead.
  */
 function buildAssessorGuide(
   {row, steps}: {row: QualityAssessmentTable; steps: readonly unknown[] | null},
-  {t}: PageReader,
+  {t}: PageViewerContext,
 ) {
   if (steps !== null || isSelfAssessment(row) || !isAssessorsTurn(row.state)) return []
   const link = (key: string, href: string) => ({
@@ -56,7 +56,7 @@ function buildAssessorGuide(
   })
   return [
     link('sample', samplePath(row.id)),
-    link('notes', notesPath(row.id)),
+    link('notes', assessorNotesPath(row.id)),
     link('plans', '/audit/plans'),
     link('reports', '/audit/annual-reports'),
     link('self', assessmentsPath),
@@ -91,7 +91,7 @@ export type AssessmentPageData = {
 }
 
 /** Builds the page `/audit/quality/assessments/:id`. */
-export function assessmentPage(read: AssessmentPageData, reader: PageReader) {
+export function assessmentPage(read: AssessmentPageData, reader: PageViewerContext) {
   const {row, by, scores, steps, ofUnit, actions, earlier, papers, panels, history} = read
   const {ability, lang, t} = reader
   const path = assessmentPath(row.id)
@@ -108,14 +108,14 @@ export function assessmentPage(read: AssessmentPageData, reader: PageReader) {
     files: read.files,
     lacks:
       may('score') && (!isAssessmentCompleted(row) || isBeingAmended(row)) ? incompletePracticesCallout(read, t) : null,
-    remarks: draftRemarksCallout(read, may('answer'), t),
+    remarks: buildDraftResultsCallout(read, may('answer'), t),
     result: buildResultSummary(read, reader),
     facts: buildFactList(read, reader),
     groups: buildPracticeGroups({row, by, scores}, {lang, t}),
     steps:
       steps &&
       buildPreparationStepRows(
-        steps.filter(({doneOn}) => doneOn !== null || canHavePendingSteps(row)),
+        steps.filter(({doneOn}) => doneOn !== null || canHavePendingPreparationSteps(row)),
         ofUnit,
         may('prepare') ? (step) => findPreparationStepLink(step, {kind: row.kind, rows: ofUnit}, lang, t) : null,
         reader,
@@ -136,7 +136,7 @@ export function assessmentPage(read: AssessmentPageData, reader: PageReader) {
  * Chooses the message key of the page's introduction: the user's next step if there is one, otherwise the assessment's
  * status.
  */
-function chooseLeadKey(read: AssessmentPageData, {ability, t}: PageReader) {
+function chooseLeadKey(read: AssessmentPageData, {ability, t}: PageViewerContext) {
   const {row, steps, actions} = read
   const may = (action: Action<'QualityAssessment'>) => can(ability, action, 'QualityAssessment', row)
   if (row.state === 'preparing') return steps === null ? 'invited' : row.state
@@ -155,13 +155,13 @@ function chooseLeadKey(read: AssessmentPageData, {ability, t}: PageReader) {
  * Builds a link or button for each of the page's actions, the main action first. An action that the user may not take
  * is null.
  */
-function buildPageActions(read: AssessmentPageData, {ability, t}: PageReader) {
+function buildPageActions(read: AssessmentPageData, {ability, t}: PageViewerContext) {
   const {row, scores} = read
   const pagePath = assessmentPath(row.id)
   const may = (action: Action<'QualityAssessment'>) => can(ability, action, 'QualityAssessment', row)
   const open = isOpenForScoring(row)
   const {version} = row
-  const scored = !scores.some((each) => findMissingDraftPart(each, read.by.scale))
+  const scored = !scores.some((each) => findPracticePartBlockingDraft(each, read.by.scale))
   const complete = incompletePracticesCallout(read, t) === null
   const isSendable = row.state === 'reported' && !isSelfAssessment(row)
   const item = (key: string, icon: string, path: string) => ({label: t(key), icon, href: `${pagePath}/${path}`})
@@ -211,7 +211,11 @@ function buildPageActions(read: AssessmentPageData, {ability, t}: PageReader) {
 function recordingLinks(row: QualityAssessmentTable) {
   const links = [
     ['assessment.startForm.title', 'start', row.state === 'preparing'],
-    ['assessment.receivedReport.correct', 'received-report', isFromReceivedReport(row) && acceptsReceivedReport(row)],
+    [
+      'assessment.receivedReport.correct',
+      'received-report',
+      isFromExternalAssessorReport(row) && acceptsReceivedReport(row),
+    ],
     ['assessment.withdrawReport.title', 'received-report/withdrawal', mayWithdrawReport(row)],
   ] as const
   return links.filter(([, , isOffered]) => isOffered)
@@ -221,7 +225,7 @@ function recordingLinks(row: QualityAssessmentTable) {
  * Builds the notice that a newer edition of the standards has come into force, with a button to adopt it. Adopting the
  * edition is optional.
  */
-function buildNewEditionNotice({row, by, inUse: next}: AssessmentPageData, {ability, lang, t}: PageReader) {
+function buildNewEditionNotice({row, by, inUse: next}: AssessmentPageData, {ability, lang, t}: PageViewerContext) {
   if (!isOpenForScoring(row) || isAssessmentCompleted(row) || next.edition === row.edition) return null
   const names = {old: by.name[lang], now: next.name[lang]}
   return {
@@ -241,13 +245,13 @@ function buildNewEditionNotice({row, by, inUse: next}: AssessmentPageData, {abil
 }
 
 /** The stated verdict, and the percentage that the scores amount to. */
-function buildResultSummary({row, by, scores, isScaleChecked}: AssessmentPageData, {t}: PageReader) {
+function buildResultSummary({row, by, scores, isScaleChecked}: AssessmentPageData, {t}: PageViewerContext) {
   const result = calculateAssessmentResult(scores, by.scale)
-  const band = statedVerdict(row, scores)
+  const band = getManuallyEnteredVerdict(row, scores)
   if (!result && band)
     return {
       band,
-      text: isFromReceivedReport(row) ? band : t('assessment.overall.result', {band}),
+      text: isFromExternalAssessorReport(row) ? band : t('assessment.overall.result', {band}),
       percent: null,
       certainty: null,
       summary: row.summary,
@@ -266,7 +270,7 @@ function buildResultSummary({row, by, scores, isScaleChecked}: AssessmentPageDat
   }
 }
 
-function buildFactList({row, by, scores, previousLetter: previous}: AssessmentPageData, {lang, t}: PageReader) {
+function buildFactList({row, by, scores, previousLetter: previous}: AssessmentPageData, {lang, t}: PageViewerContext) {
   const day = (value: string | null) => (value === null ? null : formatDay(value, lang, 'long'))
   return [
     fact(t('assessment.fact.edition'), by.name[lang]),
@@ -277,7 +281,7 @@ function buildFactList({row, by, scores, previousLetter: previous}: AssessmentPa
       : []),
     ...(row.form ? [fact(t('assessment.fact.form'), t(`assessment.form.${row.form}`))] : []),
     ...(row.dueOn ? [fact(t('assessment.fact.dueOn'), day(row.dueOn))] : []),
-    ...(row.state === 'preparing' || isFromReceivedReport(row)
+    ...(row.state === 'preparing' || isFromExternalAssessorReport(row)
       ? []
       : [fact(t('assessment.fact.startsOn'), day(row.startsOn))]),
     fact(t('assessment.fact.completedOn'), day(row.completedOn)),
@@ -289,7 +293,9 @@ function buildFactList({row, by, scores, previousLetter: previous}: AssessmentPa
           ),
         ]
       : []),
-    ...(row.onPaper || isFromReceivedReport(row) ? [fact(t('assessment.fact.onPaper'), t('assessment.onPaper'))] : []),
+    ...(row.onPaper || isFromExternalAssessorReport(row)
+      ? [fact(t('assessment.fact.onPaper'), t('assessment.onPaper'))]
+      : []),
     ...(isAssessmentCompleted(row)
       ? [
           fact(t('assessment.fact.improvementPlanOn'), day(row.improvementPlanOn)),

@@ -11,7 +11,7 @@ import {
   getPageReader,
   idParam,
   loadRecordPanels,
-  type PageReader,
+  type PageViewerContext,
   parseQueryParams,
   type Routes,
   show,
@@ -39,7 +39,7 @@ import {
   assessmentsPath,
   externalAssessmentsPath,
   isAssessmentCompleted,
-  isFromReceivedReport,
+  isFromExternalAssessorReport,
   isSelfAssessment,
 } from './assessment.ts'
 import {loadAuditUnit} from './assessment-forms.ts'
@@ -54,9 +54,9 @@ import {externalAssessmentKinds} from './external-kind.ts'
 import {scoresOfAssessments} from './practice-score.store.ts'
 import {calculateAssessmentResult} from './practice-score.ts'
 import {findPreviousLetter} from './previous-letter.ts'
-import {isScaleChecked} from './scale-caveat.ts'
+import {isQualityRatingScaleVerified} from './scale-caveat.ts'
 import type {PracticeScoreTable, QualityAssessmentTable} from './tables.ts'
-import {statedVerdict} from './verdict.ts'
+import {getManuallyEnteredVerdict} from './verdict.ts'
 
 type AssessmentsPageData = {
   rows: readonly QualityAssessmentTable[]
@@ -69,7 +69,7 @@ type AssessmentsPageData = {
 }
 
 /** Builds the list page `/audit/quality/assessments`. */
-function assessmentsPage({rows, scores, cycle}: AssessmentsPageData, {ability, lang, today, t}: PageReader) {
+function assessmentsPage({rows, scores, cycle}: AssessmentsPageData, {ability, lang, today, t}: PageViewerContext) {
   const byAssessment = Map.groupBy(scores, ({assessmentId}) => assessmentId)
   const percentOf = (row: QualityAssessmentTable) =>
     calculateAssessmentResult(byAssessment.get(row.id) ?? [], requireStandardsEdition(row.edition).scale)?.percent ??
@@ -92,7 +92,7 @@ function assessmentsPage({rows, scores, cycle}: AssessmentsPageData, {ability, l
       kind: row.kind,
       fiscalYear: row.fiscalYear,
       badge: assessmentBadge(row, t),
-      conclusion: statedVerdict(row, scores),
+      conclusion: getManuallyEnteredVerdict(row, scores),
       percent: row.completedOn === null ? null : (percentOf(row)?.toFixed(1) ?? null),
       completedOn: row.completedOn === null ? null : formatDay(row.completedOn, lang, 'short'),
     })),
@@ -223,7 +223,7 @@ async function showAssessment(ctx: Ctx, deps: Deps): Promise<void> {
     // the edition currently in force.
     by: row.state === 'preparing' ? inUse : requireStandardsEdition(row.edition),
     scores: await scoresOfAssessments(db, [id]),
-    isScaleChecked: await isScaleChecked(db),
+    isScaleChecked: await isQualityRatingScaleVerified(db),
     steps: prepared ? await stepsOfAssessment(db, id) : null,
     ofUnit: prepared ? await listUnitAssessments(db, unitId) : [],
     actions: actions && (await clearDepartedOwners(db, actions, today)),
@@ -233,7 +233,9 @@ async function showAssessment(ctx: Ctx, deps: Deps): Promise<void> {
       : [],
     inUse,
     previousLetter: prepared ? await findPreviousLetter(db, row) : null,
-    files: isFromReceivedReport(row) ? await listFileViews(deps, 'QualityAssessment', id, translatorFor(ctx)) : [],
+    files: isFromExternalAssessorReport(row)
+      ? await listFileViews(deps, 'QualityAssessment', id, translatorFor(ctx))
+      : [],
     papers: unitSide ? await listApprovalRequestSummaries(db, 'QualityAssessment', id) : [],
     panels: await loadRecordPanels(deps, caller, {subject: 'QualityAssessment', id}, lang),
     history: await loadTimeline(deps, caller, 'QualityAssessment', id, lang),

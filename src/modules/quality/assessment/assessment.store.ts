@@ -3,7 +3,7 @@ import {
   cachedQuery,
   entity,
   type Reader,
-  type RecordBatch,
+  type RecordBatchSelector,
   readBatch,
   rowById,
   type SqlCondition,
@@ -148,7 +148,10 @@ export const readPreviousAssessments = async (db: Reader, ids: readonly string[]
         .execute()
 
 /** Loads a batch of external assessments for the compliance rules. */
-export async function loadExternalAssessmentBatch(db: Reader, which: RecordBatch): Promise<QualityAssessmentTable[]> {
+export async function loadExternalAssessmentBatch(
+  db: Reader,
+  which: RecordBatchSelector,
+): Promise<QualityAssessmentTable[]> {
   if ('ids' in which && which.ids.length === 0) return []
   return readBatch(db.selectFrom('qualityAssessment').selectAll().where('kind', '<>', selfAssessmentKind), 'id', which)
 }

@@ -61,7 +61,7 @@ export const acceptsOverallVerdict = (
  * governor has seen in Mukda must be amended instead.
  */
 export const canReopenAssessment = (row: QualityAssessmentTable): boolean =>
-  !isFromReceivedReport(row) && (row.state === 'concluded' || isReportedOnPaper(row))
+  !isFromExternalAssessorReport(row) && (row.state === 'concluded' || isReportedOnPaper(row))
 
 /** Whether a report that the governor has already seen is being amended. The dates of the first report remain valid. */
 export const isBeingAmended = ({state, reportedOn}: Pick<QualityAssessmentTable, 'state' | 'reportedOn'>): boolean =>
@@ -77,10 +77,10 @@ export const isAssessmentCompleted = ({completedOn}: Pick<QualityAssessmentTable
  * Whether preparation steps can still be pending. They end when the assessment is completed, except for an assessment
  * on paper, whose certificate arrives later.
  */
-export const canHavePendingSteps = (row: Pick<QualityAssessmentTable, 'completedOn' | 'onPaper'>): boolean =>
+export const canHavePendingPreparationSteps = (row: Pick<QualityAssessmentTable, 'completedOn' | 'onPaper'>): boolean =>
   !isAssessmentCompleted(row) || row.onPaper === 1
 
-export const externalAssessmentForms = ['full', 'validated-self-assessment'] as const
+export const externalAssessmentMethods = ['full', 'validated-self-assessment'] as const
 
 /**
  * Whether the governor saw the report on paper, so that `reportedOn` was entered with the conclusion and does not come
@@ -109,7 +109,7 @@ export const receivedReportPath = (id: string): string => `${assessmentPath(id)}
  * Whether the assessment's result was entered from a report that external assessors wrote outside Mukda. Any scores
  * entered in Mukda are then ignored.
  */
-export const isFromReceivedReport = ({assessorNames}: Pick<QualityAssessmentTable, 'assessorNames'>): boolean =>
+export const isFromExternalAssessorReport = ({assessorNames}: Pick<QualityAssessmentTable, 'assessorNames'>): boolean =>
   assessorNames !== null
 
 /**
@@ -119,7 +119,7 @@ export const isFromReceivedReport = ({assessorNames}: Pick<QualityAssessmentTabl
 export const acceptsReceivedReport = (row: QualityAssessmentTable): boolean =>
   !isSelfAssessment(row) &&
   (isAssessmentReportUnsubmitted(row) || isReportedOnPaper(row)) &&
-  (!isAssessmentCompleted(row) || isFromReceivedReport(row) || row.onPaper === 1)
+  (!isAssessmentCompleted(row) || isFromExternalAssessorReport(row) || row.onPaper === 1)
 
 export const mayWithdrawReport = (row: QualityAssessmentTable): boolean =>
-  isFromReceivedReport(row) && acceptsReceivedReport(row) && !isBeingAmended(row) && row.sentOn === null
+  isFromExternalAssessorReport(row) && acceptsReceivedReport(row) && !isBeingAmended(row) && row.sentOn === null

@@ -2,7 +2,7 @@
 
 import {isDeepStrictEqual} from 'node:util'
 import {sumCounts} from '#lib'
-import {type PageReader, pageHead} from '#web'
+import {type PageViewerContext, pageHead} from '#web'
 import {requireStandardsEdition, type StandardsEdition} from '../standard/standard.ts'
 import {assessmentPath, assessmentsPath, isSelfAssessment} from './assessment.ts'
 import {assessmentListCrumbs, assessmentName} from './assessment-text.page.ts'
@@ -13,7 +13,7 @@ import {
   type StandardAverage,
 } from './practice-score.ts'
 import type {PracticeScoreTable, QualityAssessmentTable} from './tables.ts'
-import {statedVerdict} from './verdict.ts'
+import {getManuallyEnteredVerdict} from './verdict.ts'
 
 /** How many assessments fit side by side. */
 const maxCompared = 5
@@ -58,7 +58,7 @@ type ComparisonPageData = {
 }
 
 /** Builds the page `/audit/quality/assessments/comparison`. */
-export function comparisonPage({rows, scores, which}: ComparisonPageData, {lang, t}: PageReader) {
+export function comparisonPage({rows, scores, which}: ComparisonPageData, {lang, t}: PageViewerContext) {
   const latest = rows.at(-1)
   const by = latest ? requireStandardsEdition(latest.edition) : null
   const columns = rows.map((row) => {
@@ -80,7 +80,7 @@ export function comparisonPage({rows, scores, which}: ComparisonPageData, {lang,
     columns: columns.map(({row, theirs, result}) => ({
       name: assessmentName(row, lang, t),
       href: assessmentPath(row.id),
-      conclusion: statedVerdict(row, scores),
+      conclusion: getManuallyEnteredVerdict(row, scores),
       scale: result ? t('assessment.comparison.scale', {highest: highestScaleScore(theirs.scale)}) : row.statedScore,
       percent: result?.percent.toFixed(1) ?? null,
     })),

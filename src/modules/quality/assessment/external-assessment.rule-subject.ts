@@ -1,5 +1,5 @@
 import {translator} from '#core'
-import type {Facts, RuleSubject, RuleTerm, Subject} from '#core/rules'
+import type {Facts, RuleFunctionDefinition, RuleSubject, Subject} from '#core/rules'
 import {assessorsById, loadAssessorConflictRecords} from '../assessor/assessor.store.ts'
 import {findAssessorConflicts} from '../assessor/conflict-of-interest.ts'
 import {listAssessmentSelections} from '../assessor/selection.store.ts'
@@ -7,7 +7,7 @@ import {buildAssessorTeamRuleFacts, listAssessmentAuthors, type SelectedAssessor
 import {findFormToFixExternalAssessmentBreach} from '../resolving-forms.ts'
 import {requireStandardsEdition} from '../standard/standard.ts'
 import {countRatedStandards, loadExternalAssessmentBatch} from './assessment.store.ts'
-import {assessmentSubject, isFromReceivedReport} from './assessment.ts'
+import {assessmentSubject, isFromExternalAssessorReport} from './assessment.ts'
 import {assessmentName} from './assessment-text.page.ts'
 import type {QualityAssessmentTable} from './tables.ts'
 
@@ -15,7 +15,7 @@ import type {QualityAssessmentTable} from './tables.ts'
  * Exposes a parameter that the office has configured as a value that compliance rules can use in their conditions. A
  * value of 0 means that there is no requirement.
  */
-const requiredNumberTerm: RuleTerm = {
+const requiredNumberTerm: RuleFunctionDefinition = {
   gives: 'int',
   params: {number: {from: 'parameter', type: 'int'}},
   compute: ({number}) => number as number,
@@ -106,7 +106,7 @@ export const externalAssessmentRuleSubject: RuleSubject = {
  */
 function resultFacts(row: QualityAssessmentTable, rated: number | undefined): Facts {
   const {improvementPlanOn} = row
-  if (isFromReceivedReport(row))
+  if (isFromExternalAssessorReport(row))
     return {
       improvementPlanOn,
       ...(row.coversAllStandards ? {standardsRated: requireStandardsEdition(row.edition).standards.length} : {}),

@@ -8,8 +8,8 @@ import {assessmentPath, hasUnitHadChanceToRespond, isOpenForScoring, isSelfAsses
 import {shortScoreBadge} from './assessment-text.page.ts'
 import {
   averageScoresByStandard,
-  findMissingDraftPart,
   findMissingPracticePart,
+  findPracticePartBlockingDraft,
   highestScaleScore,
   isLowScore,
   listEditionPractices,
@@ -68,7 +68,9 @@ export function incompletePracticesCallout({row, by, scores}: PracticeRowsPageDa
       const lack = score ? of(score) : null
       return lack ? [{practice: practice.code, lack}] : []
     })
-  const forDraft = hasUnitHadChanceToRespond(row) ? [] : lacking((score) => findMissingDraftPart(score, by.scale))
+  const forDraft = hasUnitHadChanceToRespond(row)
+    ? []
+    : lacking((score) => findPracticePartBlockingDraft(score, by.scale))
   const lacks =
     forDraft.length > 0 ? forDraft : lacking((score) => findMissingPracticePart(score, by.scale, row.onPaper === 0))
   if (lacks.length === 0) return null
@@ -88,7 +90,7 @@ export function incompletePracticesCallout({row, by, scores}: PracticeRowsPageDa
  * Builds a notice about the assessors' draft results. While the audit unit is responding, the notice lists the
  * shortcomings that the assessors found. Afterwards it lists the unit's responses.
  */
-export function draftRemarksCallout({row, by, scores}: PracticeRowsPageData, mayAnswer: boolean, t: Translate) {
+export function buildDraftResultsCallout({row, by, scores}: PracticeRowsPageData, mayAnswer: boolean, t: Translate) {
   if (row.state !== 'answering' && row.state !== 'finalising') return null
   const message = row.state === 'answering' ? 'gap' : 'answer'
   const items = listEditionPractices(by).flatMap(({practice: {code}}) => {

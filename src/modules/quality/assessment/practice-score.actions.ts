@@ -5,7 +5,7 @@ import type {PracticeScoreInput} from './assessment.fields.ts'
 import {assessments} from './assessment.store.ts'
 import {isOpenForScoring} from './assessment.ts'
 import {practiceScores, saveDraftScores, scoresOfAssessments} from './practice-score.store.ts'
-import {findMissingDraftPart, listEditionPractices, scoreFingerprint} from './practice-score.ts'
+import {findPracticePartBlockingDraft, listEditionPractices, scoreFingerprint} from './practice-score.ts'
 import type {PracticeScoreTable, QualityAssessmentTable} from './tables.ts'
 
 /**
@@ -83,7 +83,7 @@ export async function sendAssessmentDraft(tx: Tx, id: string, version: number): 
   const rows = await scoresOfAssessments(tx.db, [id])
   if (rows.some(({score}) => score === null)) throw conflict('assessment.problem.incomplete')
   const {scale} = requireStandardsEdition(row.edition)
-  const codes = rows.filter((each) => findMissingDraftPart(each, scale)).map(({practice}) => practice)
+  const codes = rows.filter((each) => findPracticePartBlockingDraft(each, scale)).map(({practice}) => practice)
   if (codes.length > 0)
     throw new Refusal('conflict', {key: 'assessment.problem.lowWithoutGap', values: {codes: codes.sort().join(', ')}})
   await saveDraftScores(tx.db, id)

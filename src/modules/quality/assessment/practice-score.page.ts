@@ -1,6 +1,6 @@
 import {type Action, can, type Translate} from '#core'
 import type {Lang} from '#thai'
-import {callout, type PageReader, type Panel, pageHead, rowField, type ShownForm} from '#web'
+import {callout, type PageViewerContext, type Panel, pageHead, rowField, type ShownForm} from '#web'
 import {improvementRows} from '../improvement/improvement-rows.page.ts'
 import type {ImprovementActionTable} from '../improvement/tables.ts'
 import {percentText} from '../readiness/readiness.page.ts'
@@ -47,7 +47,7 @@ function neighbours(row: QualityAssessmentTable, by: StandardsEdition, code: str
 /** Builds the page `/audit/quality/assessments/:id/practices/:practice`. */
 export function practicePage(
   {row, by, of, score, before, earlier, shown, panels}: PracticePageData,
-  reader: PageReader,
+  reader: PageViewerContext,
 ) {
   const {ability, lang, t} = reader
   const {standard, practice} = of
@@ -94,7 +94,7 @@ type ScoreTablePageData = {
 export function scoreTablePage(
   {row, by, scores, shown: readiness, before}: ScoreTablePageData,
   {form, state: formState}: ShownForm,
-  {lang, t}: PageReader,
+  {lang, t}: PageViewerContext,
 ) {
   const found = new Map(scores.map((each) => [each.practice, each]))
   const items = listEditionPractices(by).filter(({practice}) => found.has(practice.code))

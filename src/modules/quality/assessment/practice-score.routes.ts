@@ -35,7 +35,7 @@ import {
 } from './practice-score.actions.ts'
 import {type PracticePageData, practicePage, practicePartLabelKey, scoreTablePage} from './practice-score.page.ts'
 import {scoresOfAssessments, suggestPreviousReasons} from './practice-score.store.ts'
-import {findMissingDraftPart, listEditionPractices} from './practice-score.ts'
+import {findPracticePartBlockingDraft, listEditionPractices} from './practice-score.ts'
 import type {PracticeScoreTable, QualityAssessmentTable} from './tables.ts'
 
 const assessmentRoute = `${assessmentsPath}/:id`
@@ -262,7 +262,9 @@ function nextIncompletePath(row: QualityAssessmentTable, scores: readonly Practi
   const codes = listEditionPractices(requireStandardsEdition(row.edition)).map(({practice}) => practice.code)
   const at = codes.indexOf(code)
   const order = [...codes.slice(at + 1), ...codes.slice(0, at)]
-  const lacking = scores.filter((each) => findMissingDraftPart(each, requireStandardsEdition(row.edition).scale))
+  const lacking = scores.filter((each) =>
+    findPracticePartBlockingDraft(each, requireStandardsEdition(row.edition).scale),
+  )
   const open = order.find((each) => lacking.some(({practice}) => practice === each))
   return open ? `${practicePath(row.id, open)}/edit` : assessmentPath(row.id)
 }

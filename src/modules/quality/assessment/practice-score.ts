@@ -43,8 +43,10 @@ export function findMissingPracticePart(
  * Returns what a practice lacks before the draft can go to the audit unit: a score, or the gap and remedy of a low
  * score.
  */
-export const findMissingDraftPart = (row: PracticeScoreTable, scale: ScoringScale): MissingPracticePart | null =>
-  findMissingPracticePart(row, scale, false)
+export const findPracticePartBlockingDraft = (
+  row: PracticeScoreTable,
+  scale: ScoringScale,
+): MissingPracticePart | null => findMissingPracticePart(row, scale, false)
 
 export type StandardPractice = {standard: Standard; practice: Practice}
 

@@ -1,18 +1,19 @@
 // Warns signers if the result levels of the scoring scale have not been checked against the assessors' official form.
 import type {Reader, Translate} from '#core'
-import {isSourceConfirmed} from '#services/settings'
+import {isBuiltInTextVerified} from '#services/settings'
 import {requireStandardsEdition} from '../standard/standard.ts'
 import {assessmentById} from './assessment.store.ts'
 import {scoresOfAssessments} from './practice-score.store.ts'
 import {calculateAssessmentResult} from './practice-score.ts'
 
-export const isScaleChecked = (db: Reader): Promise<boolean> => isSourceConfirmed(db, 'audit.qualityLevelsChecked')
+export const isQualityRatingScaleVerified = (db: Reader): Promise<boolean> =>
+  isBuiltInTextVerified(db, 'audit.qualityLevelsChecked')
 
 /** Returns the caveat for an assessment whose result was calculated with levels that nobody has confirmed. */
 export async function loadUnconfirmedScaleWarning(db: Reader, id: string, t: Translate): Promise<string | undefined> {
   const row = await assessmentById(db, id)
   if (!row) return undefined
   const {scale} = requireStandardsEdition(row.edition)
-  if (scale.certainty === 'confirmed' || (await isScaleChecked(db))) return undefined
+  if (scale.certainty === 'confirmed' || (await isQualityRatingScaleVerified(db))) return undefined
   return calculateAssessmentResult(await scoresOfAssessments(db, [id]), scale) ? t('assessment.scaleNote') : undefined
 }

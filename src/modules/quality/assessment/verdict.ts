@@ -20,7 +20,7 @@ const formerChoices = new Map(
   }),
 )
 
-export const findNamedVerdict = (editionId: string, name: string | null): string | null =>
+export const findVerdictThaiLabel = (editionId: string, name: string | null): string | null =>
   requireStandardsEdition(editionId).scale.conclusion.bands.find((band) => band.name === name)?.th ??
   formerChoices.get(name ?? '') ??
   null
@@ -29,8 +29,11 @@ export const findNamedVerdict = (editionId: string, name: string | null): string
  * Returns the verdict that a person stated. The legacy `conclusion` column counts only if nothing was scored, because
  * otherwise its value was calculated.
  */
-export function statedVerdict(row: QualityAssessmentTable, scores: readonly PracticeScoreTable[]): string | null {
+export function getManuallyEnteredVerdict(
+  row: QualityAssessmentTable,
+  scores: readonly PracticeScoreTable[],
+): string | null {
   if (row.completedOn === null) return null
   const isScored = scores.some(({assessmentId, score}) => assessmentId === row.id && score !== null)
-  return row.verdict ?? (isScored ? null : findNamedVerdict(row.edition, row.conclusion))
+  return row.verdict ?? (isScored ? null : findVerdictThaiLabel(row.edition, row.conclusion))
 }

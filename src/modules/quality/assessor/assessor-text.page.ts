@@ -1,14 +1,14 @@
 // The labels and badges for an assessor's independence, shared by all pages that show assessors.
 
 import {can, type Translate} from '#core'
-import type {PageReader} from '#web'
+import type {PageViewerContext} from '#web'
 import {assessmentsPath} from '../assessment/assessment.ts'
 import {
+  type AssessorSelectionState,
   assessorPath,
   assessorSubject,
   assessorsPath,
   parseAssessorQualifications,
-  type SelectionState,
 } from './assessor.ts'
 import type {AssessorConflict} from './conflict-of-interest.ts'
 import type {AssessorTable} from './tables.ts'
@@ -19,11 +19,11 @@ export const assessorIndependenceBadge = (ties: readonly AssessorConflict[], t: 
     : {tone: 'attention', label: t('assessor.standing.tied', {count: ties.length})}
 
 const tones = {on: 'good', 'to-come': 'info', over: 'neutral', ended: 'neutral'} as const satisfies Record<
-  SelectionState,
+  AssessorSelectionState,
   string
 >
 
-export const selectionBadge = (state: SelectionState, t: Translate) => ({
+export const selectionBadge = (state: AssessorSelectionState, t: Translate) => ({
   tone: tones[state],
   label: t(`assessor.state.${state}`),
 })
@@ -32,10 +32,10 @@ export const qualificationLabels = (row: Pick<AssessorTable, 'qualifications'>, 
   parseAssessorQualifications(row).map((word) => t(`assessor.qualifications.${word}`))
 
 /** Lists an assessor's conflicts of interest, each with a link to resolve it if the user may edit the assessor. */
-export const assessorConflictItems = (
+export const buildAssessorConflictListItems = (
   row: AssessorTable,
   ties: readonly AssessorConflict[],
-  {ability, t}: PageReader,
+  {ability, t}: PageViewerContext,
 ) =>
   ties.map(({kind, officialId, message}) => ({
     text: t(message.key, message.values),

@@ -8,7 +8,7 @@ import {findLatestAssessorSelection} from './selection.store.ts'
 
 export const assessorViewSubject = 'AssessorView'
 
-export const assessorViewRecord: Record<string, RecordKind> = {
+export const assessorPageViewRecordKinds: Record<string, RecordKind> = {
   [assessorViewSubject]: {
     label: 'assessor.record.view',
     readable: assessments.readable,
@@ -21,7 +21,7 @@ type MiddlewareFactory = NonNullable<Module['middleware']>
 
 const trackedPathPattern = /^\/(audit|files|decisions)(\/|$)/
 
-export const assessorViewMiddleware: MiddlewareFactory = (deps) =>
+export const assessorAccessTrackingMiddleware: MiddlewareFactory = (deps) =>
   async function seeAssessors(ctx, next) {
     const {caller, account} = ctx.state
     if (!account || !trackedPathPattern.test(ctx.path)) return next()

@@ -12,7 +12,7 @@ import {
   formGroup,
   getPageReader,
   loadById,
-  type PageReader,
+  type PageViewerContext,
   pageHead,
   type Routes,
   show,
@@ -39,9 +39,9 @@ import {
   parseAssessorQualifications,
 } from './assessor.ts'
 import {
-  assessorConflictItems,
   assessorIndependenceBadge,
   assessorListCrumbs,
+  buildAssessorConflictListItems,
   qualificationLabels,
   selectionBadge,
 } from './assessor-text.page.ts'
@@ -53,7 +53,7 @@ import type {AssessmentAssessorTable, AssessorTable} from './tables.ts'
 type Register = {rows: readonly AssessorTable[]; tiesOf(row: AssessorTable): readonly AssessorConflict[]}
 
 /** Builds the list page `/audit/quality/assessors`. */
-function assessorsPage({rows, tiesOf}: Register, {ability, t}: PageReader) {
+function assessorsPage({rows, tiesOf}: Register, {ability, t}: PageViewerContext) {
   const canEdit = canSome(ability, 'edit', assessorSubject)
   const add = canEdit ? `${assessorsPath}/new` : null
   return {
@@ -89,7 +89,7 @@ type AssessorPageData = {
 }
 
 /** Builds the page `/audit/quality/assessors/:id`. */
-function assessorPage({row, ties, parts, assessments, history}: AssessorPageData, reader: PageReader) {
+function assessorPage({row, ties, parts, assessments, history}: AssessorPageData, reader: PageViewerContext) {
   const {ability, lang, today, t} = reader
   const day = (value: Day | null) => value && formatDay(value, lang, 'long')
   return {
@@ -105,7 +105,7 @@ function assessorPage({row, ties, parts, assessments, history}: AssessorPageData
             tone: 'attention',
             title: t('assessor.tiesTitle'),
             text: t('assessor.tiesTodo'),
-            items: assessorConflictItems(row, ties, reader),
+            items: buildAssessorConflictListItems(row, ties, reader),
           },
     facts: [
       fact(t('assessor.field.office'), row.office),

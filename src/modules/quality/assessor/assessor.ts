@@ -35,7 +35,7 @@ export const splitTrimmedLines = (text: string | null): string[] =>
     .map((line) => line.trim())
     .filter((line) => line !== '')
 
-export type SelectionState = 'to-come' | 'on' | 'over' | 'ended'
+export type AssessorSelectionState = 'to-come' | 'on' | 'over' | 'ended'
 
 /**
  * Returns the status of an assessor's selection on a date. `over`: the access period has expired; `ended`: the
@@ -44,7 +44,7 @@ export type SelectionState = 'to-come' | 'on' | 'over' | 'ended'
 export function assessorSelectionState(
   {fromDay, toDay, endedOn}: Pick<AssessmentAssessorTable, 'fromDay' | 'toDay' | 'endedOn'>,
   day: Day,
-): SelectionState {
+): AssessorSelectionState {
   if (endedOn !== null) return 'ended'
   if (toDay < day) return 'over'
   return fromDay > day ? 'to-come' : 'on'

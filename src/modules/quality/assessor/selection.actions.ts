@@ -2,7 +2,7 @@
 
 import type {ReasonOnlyInput, Tx} from '#core'
 import {conflict, invalid, invalidField, type Problem} from '#lib'
-import {endGrantsOverRecord, findOpenAccountId, grantRoleOverRecord} from '#services/accounts'
+import {endRecordScopedGrants, findOpenAccountId, grantRoleOverRecord} from '#services/accounts'
 import {addMonths, addYears} from '#thai'
 import {buildFieldError} from '#web/fields'
 import {assessments} from '../assessment/assessment.store.ts'
@@ -242,5 +242,5 @@ async function revokeAccess(
   {accountId, assessmentId, unitId}: AssessmentAssessorTable,
   reason: string,
 ): Promise<void> {
-  if (accountId !== null) await endGrantsOverRecord(tx, accountId, assessorGrant(assessmentId), {unitId, reason})
+  if (accountId !== null) await endRecordScopedGrants(tx, accountId, assessorGrant(assessmentId), {unitId, reason})
 }

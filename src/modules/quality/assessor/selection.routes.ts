@@ -6,7 +6,7 @@ import {
   field,
   formGroup,
   getPageReader,
-  type PageReader,
+  type PageViewerContext,
   pageHead,
   type Routes,
   show,
@@ -50,7 +50,7 @@ import {
 type SelectionPageData = {assessment: QualityAssessmentTable; chosen: readonly SelectedAssessor[]}
 
 /** Builds the page `/audit/quality/assessments/:id/assessors`. */
-function teamPage({assessment, chosen}: SelectionPageData, reader: PageReader) {
+function teamPage({assessment, chosen}: SelectionPageData, reader: PageViewerContext) {
   const {ability, lang, today, t} = reader
   const path = assessorTeamPath(assessment.id)
   const canEdit = can(ability, 'edit', assessmentSubject, assessment)
@@ -94,7 +94,11 @@ function teamPage({assessment, chosen}: SelectionPageData, reader: PageReader) {
 }
 
 /** Builds a warning, with links to resolve it, for each assessor whose conflict of interest emerged after selection. */
-function buildConflictNotices({assessment, chosen}: SelectionPageData, canEdit: boolean, {today, t}: PageReader) {
+function buildConflictNotices(
+  {assessment, chosen}: SelectionPageData,
+  canEdit: boolean,
+  {today, t}: PageViewerContext,
+) {
   return listAssessmentAuthors(assessment, chosen)
     .filter(({part, ties}) => ties.length > 0 && assessorSelectionState(part, today) !== 'ended')
     .map(({part, assessor, ties}) => ({

@@ -3,7 +3,7 @@ import {loadRuleDeadlines} from '#modules/compliance'
 import {isSelfAssessment} from '../assessment/assessment.ts'
 import {listUnitDuplicateImprovements, readImprovementsOpenOn} from '../improvement/improvement.store.ts'
 import type {ImprovementActionTable} from '../improvement/tables.ts'
-import {listAssessmentsCompletedBy, listQualityProgrammeUnits} from '../programme/quality-programme.store.ts'
+import {listAssessmentsCompletedByDate, listQualityProgrammeUnits} from '../programme/quality-programme.store.ts'
 import {readinessRuleParameters} from '../readiness/params.ts'
 import {calculateAssessmentCycle} from './cycle.ts'
 
@@ -30,7 +30,7 @@ export const describeExternalAssessmentStatus: NonNullable<Module['unitStatus']>
 ) => {
   const unit = (await listQualityProgrammeUnits(db)).find(({id}) => id === unitId)
   if (!unit) return []
-  const completed = await listAssessmentsCompletedBy(db, [unitId], day)
+  const completed = await listAssessmentsCompletedByDate(db, [unitId], day)
   const external = completed.filter((row) => !isSelfAssessment(row))
   const law = await loadRuleDeadlines(deps, db, {}, {years: readinessRuleParameters.externalYears})
   const lastOn = external.at(-1)?.completedOn ?? null

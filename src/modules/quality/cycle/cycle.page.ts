@@ -1,5 +1,5 @@
 import {type Day, daysBetween, formatDay, yearOf} from '#thai'
-import type {PageReader} from '#web'
+import type {PageViewerContext} from '#web'
 import {assessmentPath, isSelfAssessment} from '../assessment/assessment.ts'
 import {assessmentKindLabel} from '../assessment/assessment-text.page.ts'
 import type {QualityAssessmentTable} from '../assessment/tables.ts'
@@ -7,7 +7,7 @@ import {type AssessmentCycle, cycleStepStatus} from './cycle.ts'
 import {isStepDone, type PreparationStepLink} from './step-work.ts'
 import type {CycleStepTable} from './tables.ts'
 
-type Reader = Pick<PageReader, 'lang' | 'today' | 't'>
+type Reader = Pick<PageViewerContext, 'lang' | 'today' | 't'>
 type Mark = {id: string; day: Day; what: string; href: string | null; tone: string}
 type CyclePanelData = {
   cycle: AssessmentCycle

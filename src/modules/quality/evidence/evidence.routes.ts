@@ -6,7 +6,7 @@ import {buildUploadSuccessMessage} from '#services/files'
 import {type Ctx, field, formGroup, type Routes, withdrawalForm} from '#web'
 import {buildFieldError} from '#web/fields'
 import {qualityPath} from '../quality-tabs.ts'
-import {collectorsByStandard, readinessBaseEdition} from '../readiness/collectors.ts'
+import {conformanceCheckNamesByStandard, readinessBaseEdition} from '../readiness/collectors.ts'
 import {requiredEvidenceText} from '../readiness/readiness.page.ts'
 import {requireStandardsEdition, standardPath} from '../standard/standard.ts'
 import {addEvidence, evidenceFields, evidenceWithdrawal} from './evidence.actions.ts'
@@ -33,7 +33,7 @@ export function evidenceRoutes(router: Routes, deps: Deps): void {
     // prove.
     page: ({standard: code, name}, t) => ({
       title: t('readiness.evidence.new', {code, name}),
-      lead: collectorsByStandard[code] ? t('readiness.evidence.lead') : requiredEvidenceText(code, t),
+      lead: conformanceCheckNamesByStandard[code] ? t('readiness.evidence.lead') : requiredEvidenceText(code, t),
       verb: t('readiness.addEvidence'),
     }),
     check: ({fromDay, toDay}) =>

@@ -1,12 +1,12 @@
 import {formatDay} from '#thai'
-import type {PageReader} from '#web'
+import type {PageViewerContext} from '#web'
 import {assessmentName} from '../assessment/assessment-text.page.ts'
 import {improvementPath, isImprovementOverdue, isImprovementPlanned} from './improvement.ts'
 import type {EarlierImprovement, ImprovementActionTable, ImprovementFollowUpTable} from './tables.ts'
 
 const tones = {open: 'info', done: 'attention', closed: 'good', carried: 'neutral'} as const
 
-export const improvementBadge = (row: ImprovementActionTable, {today, t}: Pick<PageReader, 'today' | 't'>) =>
+export const improvementBadge = (row: ImprovementActionTable, {today, t}: Pick<PageViewerContext, 'today' | 't'>) =>
   isImprovementOverdue(row, today)
     ? {tone: 'attention', label: t('improvement.state.late')}
     : row.state === 'open' && !isImprovementPlanned(row)
@@ -22,7 +22,7 @@ export const improvementBadge = (row: ImprovementActionTable, {today, t}: Pick<P
  */
 export const improvementRows = (
   rows: readonly (ImprovementActionTable | EarlierImprovement)[],
-  reader: Pick<PageReader, 'lang' | 'today' | 't'>,
+  reader: Pick<PageViewerContext, 'lang' | 'today' | 't'>,
   followUps: readonly ImprovementFollowUpTable[] | null = null,
 ) =>
   rows.map((row) => ({

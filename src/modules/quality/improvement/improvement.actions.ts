@@ -36,8 +36,8 @@ const outcomeFields = <const V extends string>(outcomes: readonly V[]) => ({
   words: field.textarea(8000, {label: 'improvement.words'}),
 })
 
-export const followUpFields = outcomeFields(['progress', 'done'])
-type FollowUpInput = VersionedInput<typeof followUpFields>
+export const improvementFollowUpFields = outcomeFields(['progress', 'done'])
+type FollowUpInput = VersionedInput<typeof improvementFollowUpFields>
 
 export const verificationFields = outcomeFields(['closed', 'not-done'])
 type VerificationInput = VersionedInput<typeof verificationFields>
@@ -182,8 +182,8 @@ export const followUpWithdrawal = improvementFollowUps.withdrawal({
 
 export const duplicateImprovementFields = {
   sameAsId: field.reference({kind: 'radios', label: 'improvement.fact.sameAs'}),
-  onDay: followUpFields.onDay,
-  words: followUpFields.words,
+  onDay: improvementFollowUpFields.onDay,
+  words: improvementFollowUpFields.words,
 }
 
 /**

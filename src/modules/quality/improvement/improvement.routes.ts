@@ -7,13 +7,13 @@ import {listRoutes} from '#services/lists'
 import {formatDay} from '#thai'
 import {
   type Ctx,
+  createChildEntryLoader,
   fact,
   field,
   formGroup,
   getPageReader,
   loadById,
-  loadEntry,
-  type PageReader,
+  type PageViewerContext,
   pageHead,
   parseQueryParams,
   type Routes,
@@ -29,9 +29,9 @@ import {isSelfVerificationBarred, loadAuditUnitStaffOptions} from '../colleagues
 import {qualityTabs} from '../quality-tabs.ts'
 import {
   duplicateImprovementFields,
-  followUpFields,
   followUpImprovement,
   followUpWithdrawal,
+  improvementFollowUpFields,
   improvementPlanFields,
   markImprovementAsDuplicate,
   planImprovement,
@@ -64,7 +64,7 @@ function improvementsPage(
   rows: readonly ImprovementActionTable[],
   sources: ReadonlyMap<string, string>,
   which: ShownList,
-  reader: PageReader,
+  reader: PageViewerContext,
 ) {
   const {ability, today, t} = reader
   const late = rows.filter((row) => isImprovementOverdue(row, today)).length
@@ -106,13 +106,13 @@ const tones = {
   same: 'neutral',
 } as const
 
-const improvementName = ({practice}: ImprovementActionTable, {t}: Pick<PageReader, 't'>) =>
+const improvementName = ({practice}: ImprovementActionTable, {t}: Pick<PageViewerContext, 't'>) =>
   practice ? t('improvement.name', {practice}) : t('improvement.one')
 
 /** Builds the page `/audit/quality/improvements/:id`. */
 function improvementPage(
   {row, assessment, own, duplicates, followUps, files, history}: ImprovementPageData,
-  reader: PageReader,
+  reader: PageViewerContext,
 ) {
   const {ability, lang, t} = reader
   const path = improvementPath(row.id)
@@ -218,7 +218,7 @@ export function improvementRoutes(router: Routes, deps: Deps): void {
     postTo: `${improvementRoute}/follow-ups`,
     load: loadById(deps, improvements, 'improve'),
     requireOpen: assertActive,
-    fields: {...followUpFields, files: field.files({label: 'improvement.files'})},
+    fields: {...improvementFollowUpFields, files: field.files({label: 'improvement.files'})},
     ...ofOutcome,
     run: (tx, {id}, {files, ...input}, {version}) => followUpImprovement(tx, id, {...input, version}, files),
     flash: 'improvement.said.followed',
@@ -235,7 +235,7 @@ export function improvementRoutes(router: Routes, deps: Deps): void {
     flash: 'improvement.said.followed',
   })
   const improvable = loadById(deps, improvements, 'improve')
-  const loadFollowUp = loadEntry(deps, improvable, listImprovementFollowUps, 'step')
+  const loadFollowUp = createChildEntryLoader(deps, improvable, listImprovementFollowUps, 'step')
   form('withdrawal', {
     path: `${improvementRoute}/follow-ups/:step/mistake`,
     load: loadFollowUp,

@@ -1,7 +1,7 @@
 import type {Translate} from '#core'
 import {findingAgeBand, findingAgeBands, qualityEvidenceLinkBuilders} from '#modules/audit'
 import {type Day, daysBetween} from '#thai'
-import type {PageReader} from '#web'
+import type {PageViewerContext} from '#web'
 import {qualityPath, qualityTabs} from '../quality-tabs.ts'
 import {buildConformanceRecordLinks} from '../readiness/collected-records.page.ts'
 import type {ConformanceCheckInput, ConformanceCheckResult} from '../readiness/collector.ts'
@@ -18,7 +18,7 @@ import type {Quarter} from './quarter.ts'
 export type MonitoredQuarter = {quarter: Quarter; grounds: ConformanceCheckInput}
 
 /** Builds the page `/audit/quality/monitoring`, with the earliest quarter first. */
-export function monitoringPage(read: readonly MonitoredQuarter[], {ability, t, today}: PageReader) {
+export function monitoringPage(read: readonly MonitoredQuarter[], {ability, t, today}: PageViewerContext) {
   const latest = read.at(-1)
   return {
     title: t('monitoring.title'),
@@ -98,7 +98,7 @@ function ageBars({conduct: {open}}: ConformanceCheckInput, today: Day, t: Transl
  * Builds the page `/audit/quality/monitoring/:quarter`, which lists the records behind one quarter's figures. `others`
  * are the quarters shown in the charts.
  */
-export function quarterPage({quarter, grounds}: MonitoredQuarter, others: readonly Quarter[], {t}: PageReader) {
+export function quarterPage({quarter, grounds}: MonitoredQuarter, others: readonly Quarter[], {t}: PageViewerContext) {
   const name = quarterName(quarter, t)
   const trained = trainingMinutesByAuditor(grounds, quarter)
   const minutes = trained.reduce((sum, each) => sum + each.minutes, 0)

@@ -3,7 +3,7 @@ import {notFound} from '#lib'
 import {type AuditUnit, addDestroyedDataNotice, requireOwnAuditUnit} from '#modules/audit'
 import {type Ctx, getPageReader, type Routes, show} from '#web'
 import {evidenceSubject} from '../evidence/evidence.ts'
-import {readCollectorInputs} from '../readiness/read-readiness.ts'
+import {loadConformanceCheckInputs} from '../readiness/read-readiness.ts'
 import {type MonitoredQuarter, monitoringPage, quarterPage} from './monitoring.page.ts'
 import {monitoringPath} from './monitoring.ts'
 import {parseQuarterId, type Quarter, quartersUntil} from './quarter.ts'
@@ -52,6 +52,6 @@ async function requireAuditUnit(ctx: Ctx, {db}: Deps): Promise<AuditUnit> {
 async function loadQuarters(deps: Deps, unitId: string, quarters: readonly Quarter[]): Promise<MonitoredQuarter[]> {
   const today = deps.clock.today()
   const spans = quarters.map(({from, to}) => ({from, to: to < today ? to : today}))
-  const grounds = await readCollectorInputs(deps, unitId, spans)
+  const grounds = await loadConformanceCheckInputs(deps, unitId, spans)
   return quarters.flatMap((quarter, at) => (grounds[at] ? [{quarter, grounds: grounds[at]}] : []))
 }

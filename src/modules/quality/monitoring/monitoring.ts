@@ -1,6 +1,6 @@
 // Ongoing monitoring: quality indicators calculated from the audit unit's work in each quarter.
 import {fiscalYearOf} from '#thai'
-import {type ConformanceCheckInput, type ConformanceCollector, classifyConformance} from '../readiness/collector.ts'
+import {type ConformanceCheck, type ConformanceCheckInput, classifyConformance} from '../readiness/collector.ts'
 import {conformanceCollectors} from '../readiness/collectors.ts'
 import {type Quarter, quarterId} from './quarter.ts'
 
@@ -22,7 +22,7 @@ export const monitoringMeasures = {
     const own = planItems.filter(({fiscalYear}) => fiscalYear === fiscalYearOf(day))
     return classifyConformance('planItem', own, ({lineageId}) => carriedOut.has(lineageId))
   },
-} as const satisfies Record<string, ConformanceCollector>
+} as const satisfies Record<string, ConformanceCheck>
 
 export type MonitoringMeasure = keyof typeof monitoringMeasures
 

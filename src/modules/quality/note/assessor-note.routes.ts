@@ -6,7 +6,7 @@ import {
   confirmButton,
   formGroup,
   getPageReader,
-  type PageReader,
+  type PageViewerContext,
   pageHead,
   type Routes,
   withdrawalButton,
@@ -24,11 +24,15 @@ import {
   changeAssessorNote,
 } from './assessor-note.actions.ts'
 import {visibleNotes} from './assessor-note.store.ts'
-import {noteSubject, notesPath} from './assessor-note.ts'
+import {assessorNotesPath, noteSubject} from './assessor-note.ts'
 
 /** Builds the page `/audit/quality/assessments/:id/notes`. */
-function notesPage(assessment: QualityAssessmentTable, rows: readonly AssessorNoteTable[], {lang, t}: PageReader) {
-  const path = notesPath(assessment.id)
+function notesPage(
+  assessment: QualityAssessmentTable,
+  rows: readonly AssessorNoteTable[],
+  {lang, t}: PageViewerContext,
+) {
+  const path = assessorNotesPath(assessment.id)
   return {
     ...pageHead(t('assessor.note.title'), ...crumbsToAssessment(assessment, lang, t)),
     lead: t('assessor.note.lead'),
@@ -67,7 +71,10 @@ export function noteRoutes(router: Routes, deps: Deps): void {
     messages: 'assessor.note',
     flashOf: () => 'assessor.note.said.written',
     load: (ctx: Ctx) => loadAssessmentForNotes(ctx, deps),
-    above: (row, t) => [...assessmentCrumbs(row, t), {label: t('assessor.note.title'), href: notesPath(row.id)}],
+    above: (row, t) => [
+      ...assessmentCrumbs(row, t),
+      {label: t('assessor.note.title'), href: assessorNotesPath(row.id)},
+    ],
   })
   form('new', {
     path: `${notesRoute}/new`,

@@ -2,4 +2,4 @@
 import {assessmentPath} from '../assessment/assessment.ts'
 
 export const noteSubject = 'AssessorNote'
-export const notesPath = (assessmentId: string): string => `${assessmentPath(assessmentId)}/notes`
+export const assessorNotesPath = (assessmentId: string): string => `${assessmentPath(assessmentId)}/notes`

@@ -2,12 +2,16 @@ import {canSome, type RecordKind} from '#core'
 import {type RuleSubject, recurringDutyDateFields, type Subject} from '#core/rules'
 import {pluckIds} from '#lib'
 import {loadAuditUnitNames} from '#modules/audit'
-import {lawNumbers, loadRecordStartDates} from '#modules/compliance'
+import {loadRecordStartDates, loadRuleParametersAndEvaluator} from '#modules/compliance'
 import type {Day} from '#thai'
 import {assessmentsPath, selfAssessmentKind} from '../assessment/assessment.ts'
 import {findFormToFixAssessmentCycleBreach} from '../resolving-forms.ts'
 import {listExternalAssessmentCycles} from './external-cycles.ts'
-import {listAssessmentsCompletedBy, listQualityProgrammeUnits, visibleProgrammeIds} from './quality-programme.store.ts'
+import {
+  listAssessmentsCompletedByDate,
+  listQualityProgrammeUnits,
+  visibleProgrammeIds,
+} from './quality-programme.store.ts'
 
 /** The forms of external assessment that count: a full one, or a self-assessment validated by somebody independent. */
 const countedTypes = ['full', 'validated-self-assessment'] as const
@@ -56,7 +60,7 @@ const qualityProgramme: Subject = {
 const programmeSubject = 'QualityProgramme'
 const cycleRule = 'comptroller-general/external-assessment-every-five-years'
 
-type CompletedAssessment = Awaited<ReturnType<typeof listAssessmentsCompletedBy>>[number]
+type CompletedAssessment = Awaited<ReturnType<typeof listAssessmentsCompletedByDate>>[number]
 
 /**
  * What is on record of a unit: the last assessment of each kind, and the last day on which results went to the
@@ -90,8 +94,8 @@ export const programmeRuleSubject: RuleSubject = {
       'ids' in which
         ? all.filter(({id}) => which.ids.includes(id))
         : all.filter(({id}) => which.after === null || id > which.after).slice(0, which.limit)
-    const done = Map.groupBy(await listAssessmentsCompletedBy(db, pluckIds(units), today), ({unitId}) => unitId)
-    const law = await lawNumbers(deps, cycleRule)
+    const done = Map.groupBy(await listAssessmentsCompletedByDate(db, pluckIds(units), today), ({unitId}) => unitId)
+    const law = await loadRuleParametersAndEvaluator(deps, cycleRule)
     const {named} = await loadRecordStartDates(deps, qualityProgramme.name, on)
     const cyclesOf = (id: string, establishedOn: Day | null) =>
       listExternalAssessmentCycles({
@@ -120,7 +124,7 @@ export const programmeRuleSubject: RuleSubject = {
   },
 }
 
-export const programmeRecord: Record<string, RecordKind> = {
+export const qualityProgrammeRecordKinds: Record<string, RecordKind> = {
   [programmeSubject]: {
     label: 'assessor.record.programme',
     readable: (db, ability) => (canSome(ability, 'read', programmeSubject) ? visibleProgrammeIds(db, ability) : null),

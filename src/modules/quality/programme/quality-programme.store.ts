@@ -13,7 +13,7 @@ export const listQualityProgrammeUnits = (db: Reader) =>
     .execute()
 
 /** Lists these units' assessments that were completed on or before a date, earliest first. */
-export const listAssessmentsCompletedBy = async (db: Reader, unitIds: readonly string[], day: Day) =>
+export const listAssessmentsCompletedByDate = async (db: Reader, unitIds: readonly string[], day: Day) =>
   unitIds.length === 0
     ? []
     : db

@@ -2,7 +2,7 @@
 import type {AuditUnitWorkSummary, QualityEvidenceRecords} from '#modules/audit'
 import type {Deadlines} from '#modules/compliance'
 import type {QualityAssessmentTable} from '../assessment/tables.ts'
-import type {deadlineRules, ReadinessRuleParameter} from './params.ts'
+import type {auditDeadlineRuleIds, ReadinessRuleParameter} from './params.ts'
 
 /** The record types that can show conformance to a standard. */
 export type ConformanceRecords = QualityEvidenceRecords & {
@@ -17,7 +17,7 @@ export type ConformanceCheckInput = {
   conduct: AuditUnitWorkSummary
   assessments: readonly QualityAssessmentTable[]
   numbers: Readonly<Record<ReadinessRuleParameter, number | null>>
-  dueOn: Deadlines<keyof typeof deadlineRules>['dueOn']
+  dueOn: Deadlines<keyof typeof auditDeadlineRuleIds>['dueOn']
 }
 
 /**
@@ -31,7 +31,7 @@ export type ConformanceCheckResult<K extends keyof ConformanceRecords = keyof Co
   missing: boolean
 }
 
-export type ConformanceCollector = (grounds: ConformanceCheckInput) => ConformanceCheckResult
+export type ConformanceCheck = (grounds: ConformanceCheckInput) => ConformanceCheckResult
 
 /**
  * Splits records into those that conform to a standard and those that do not. The predicate `holds` returns null to
@@ -52,7 +52,7 @@ export function classifyConformance<K extends keyof ConformanceRecords, R extend
 }
 
 /** Like `classifyConformance`, for records that must exist: the result is `missing` when there are none. */
-export const classifyRequiredRecords = <K extends keyof ConformanceRecords, R extends ConformanceRecords[K]>(
+export const classifyRequiredRecordsConformance = <K extends keyof ConformanceRecords, R extends ConformanceRecords[K]>(
   kind: K,
   rows: readonly R[],
   holds: (row: R) => boolean | null,

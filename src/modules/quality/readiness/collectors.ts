@@ -5,25 +5,25 @@ import type {AuditUnitWorkSummary} from '#modules/audit'
 import {addMonths, addYears, type Day} from '#thai'
 import {selfAssessmentKind} from '../assessment/assessment.ts'
 import {
+  type ConformanceCheck,
   type ConformanceCheckInput,
   type ConformanceCheckResult,
-  type ConformanceCollector,
   classifyConformance,
-  classifyRequiredRecords,
+  classifyRequiredRecordsConformance,
 } from './collector.ts'
-import {findingCollectors} from './finding-collectors.ts'
+import {findingConformanceChecks} from './finding-collectors.ts'
 import {auditPlanConformanceChecks, auditUnitConformanceChecks} from './unit-collectors.ts'
 
 type StartedEngagement = AuditUnitWorkSummary['begun'][number]
 type ReportedEngagement = AuditUnitWorkSummary['reported'][number]
 
 const checkStartedEngagements =
-  (holds: (row: StartedEngagement) => boolean | null): ConformanceCollector =>
+  (holds: (row: StartedEngagement) => boolean | null): ConformanceCheck =>
   ({conduct}): ConformanceCheckResult =>
     classifyConformance('engagement', conduct.begun, holds)
 
 const checkReportedEngagements =
-  (holds: (row: ReportedEngagement, grounds: ConformanceCheckInput) => boolean | null): ConformanceCollector =>
+  (holds: (row: ReportedEngagement, grounds: ConformanceCheckInput) => boolean | null): ConformanceCheck =>
   (grounds): ConformanceCheckResult =>
     classifyConformance('engagement', grounds.conduct.reported, (row) => holds(row, grounds))
 
@@ -70,7 +70,7 @@ const engagementCollectors = {
   reportSent: checkReportedEngagements(({reportDecidedOn, reportSentOn}, {conduct}) =>
     (reportDecidedOn ?? '9') <= conduct.day ? (reportSentOn ?? '9') <= conduct.day : null,
   ),
-} as const satisfies Record<string, ConformanceCollector>
+} as const satisfies Record<string, ConformanceCheck>
 
 /** The last self-assessment, or the last external one, that was completed by the day. */
 function findLastAssessment({assessments, conduct: {day}}: ConformanceCheckInput, self: boolean) {
@@ -85,29 +85,29 @@ const isWithinMonths = (grounds: ConformanceCheckInput, on: Day | null, months: 
 
 const assessmentCollectors = {
   selfAssessed: (grounds): ConformanceCheckResult =>
-    classifyRequiredRecords('assessment', findLastAssessment(grounds, true), ({completedOn}) =>
+    classifyRequiredRecordsConformance('assessment', findLastAssessment(grounds, true), ({completedOn}) =>
       isWithinMonths(grounds, completedOn, grounds.numbers.selfAssessmentMonths),
     ),
   assessmentReported: (grounds): ConformanceCheckResult =>
-    classifyRequiredRecords('assessment', findLastAssessment(grounds, true), ({reportedOn}) =>
+    classifyRequiredRecordsConformance('assessment', findLastAssessment(grounds, true), ({reportedOn}) =>
       isWithinMonths(grounds, reportedOn, grounds.numbers.reportedMonths),
     ),
   externallyAssessed: (grounds): ConformanceCheckResult =>
-    classifyRequiredRecords('assessment', findLastAssessment(grounds, false), ({completedOn}) =>
+    classifyRequiredRecordsConformance('assessment', findLastAssessment(grounds, false), ({completedOn}) =>
       grounds.numbers.externalYears === null
         ? null
         : grounds.conduct.day <= addYears(completedOn ?? '', grounds.numbers.externalYears),
     ),
-} as const satisfies Record<string, ConformanceCollector>
+} as const satisfies Record<string, ConformanceCheck>
 
 /** All conformance collectors by name. Their labels are the messages `readiness.collector.<name>`. */
 export const conformanceCollectors = {
   ...auditUnitConformanceChecks,
   ...auditPlanConformanceChecks,
   ...engagementCollectors,
-  ...findingCollectors,
+  ...findingConformanceChecks,
   ...assessmentCollectors,
-} as const satisfies Record<string, ConformanceCollector>
+} as const satisfies Record<string, ConformanceCheck>
 
 export type CollectorName = keyof typeof conformanceCollectors
 
@@ -117,7 +117,7 @@ export type CollectorName = keyof typeof conformanceCollectors
  */
 export const readinessBaseEdition = 'global-2024'
 
-export const collectorsByStandard: Readonly<Record<string, readonly CollectorName[]>> = {
+export const conformanceCheckNamesByStandard: Readonly<Record<string, readonly CollectorName[]>> = {
   '1.1': ['seriousAtOnce', 'disagreementReported'],
   '1.2': ['ethicsAcknowledged'],
   '2.1': ['noLookBack'],

@@ -1,20 +1,20 @@
 // Collectors that check findings and their follow-up for conformance to the standards.
 import type {AuditUnitWorkSummary} from '#modules/audit'
 import {
+  type ConformanceCheck,
   type ConformanceCheckInput,
   type ConformanceCheckResult,
-  type ConformanceCollector,
   classifyConformance,
 } from './collector.ts'
 
 type Finding = AuditUnitWorkSummary['issued'][number]
 
 const checkIssuedFindings =
-  (holds: (row: Finding, grounds: ConformanceCheckInput) => boolean | null): ConformanceCollector =>
+  (holds: (row: Finding, grounds: ConformanceCheckInput) => boolean | null): ConformanceCheck =>
   (grounds): ConformanceCheckResult =>
     classifyConformance('finding', grounds.conduct.issued, (row) => holds(row, grounds))
 
-export const findingCollectors = {
+export const findingConformanceChecks = {
   conditionAgainstCriteria: checkIssuedFindings(
     ({criteria, conditionFound, cause}) => criteria + conditionFound + cause === 3,
   ),
@@ -53,4 +53,4 @@ export const findingCollectors = {
     }),
   closureVerified: ({conduct}) => classifyConformance('finding', conduct.ended, ({verified}) => verified),
   othersRegistered: ({conduct}) => classifyConformance('finding', conduct.others, () => true),
-} as const satisfies Record<string, ConformanceCollector>
+} as const satisfies Record<string, ConformanceCheck>

@@ -8,7 +8,7 @@ import {findStandardsEdition, findStandardsInForce, type StandardsEdition} from 
 /**
  * The look-back periods on offer, in years. One year shows current practice; external assessors look back five years.
  */
-export const readinessYearChoices = [1, 2, 5, 10] as const
+export const readinessLookbackYearOptions = [1, 2, 5, 10] as const
 
 export type ReadinessParams = {
   day: Day
@@ -30,7 +30,7 @@ export function parseReadinessQuery(
   choices: Parameters<typeof findStandardsInForce>[1],
 ): ReadinessParams {
   const typed = (query.on ?? '').trim().slice(0, 60)
-  const years = readinessYearChoices.find((each) => String(each) === query.years) ?? 1
+  const years = readinessLookbackYearOptions.find((each) => String(each) === query.years) ?? 1
   const read = typed === '' || isDay(typed) ? null : readThaiDate(typed)
   const day = typed === '' ? today : read === null ? typed : read.ok ? read.day : today
   const wrong = read !== null && !read.ok ? read.problem : day > today ? {key: 'audit.problem.notYet'} : null
@@ -71,7 +71,7 @@ export const readinessRuleParameters = {
 } as const
 
 /** The rules whose due dates decide whether a report or follow-up was on time. */
-export const deadlineRules = {
+export const auditDeadlineRuleIds = {
   report: 'comptroller-general/audit-report-within-two-months',
   followUp: 'comptroller-general/finding-followed-up',
   serious: 'comptroller-general/serious-finding-reported-at-once',

@@ -7,7 +7,7 @@ import {addYears, type Day} from '#thai'
 import {listUnitAssessments} from '../assessment/assessment.store.ts'
 import {listStandardEvidence} from '../evidence/evidence.store.ts'
 import type {ConformanceCheckInput} from './collector.ts'
-import {deadlineRules, type ReadinessRuleParameter, readinessRuleParameters} from './params.ts'
+import {auditDeadlineRuleIds, type ReadinessRuleParameter, readinessRuleParameters} from './params.ts'
 import {calculateReadiness, type Readiness} from './readiness.ts'
 
 /**
@@ -17,7 +17,7 @@ import {calculateReadiness, type Readiness} from './readiness.ts'
 export type ReadinessPeriod = {from: Day; to: Day}
 
 /** Loads the collectors' input for each period, in the order of `spans`. At least one period is required. */
-export async function readCollectorInputs(
+export async function loadConformanceCheckInputs(
   deps: Deps,
   unitId: string,
   spans: readonly ReadinessPeriod[],
@@ -28,7 +28,7 @@ export async function readCollectorInputs(
   const [rows, assessments, {dueOn, number}] = await Promise.all([
     loadAuditUnitWorkRecords(db, unitId, first, last),
     listUnitAssessments(db, unitId),
-    loadRuleDeadlines(deps, db, deadlineRules, readinessRuleParameters),
+    loadRuleDeadlines(deps, db, auditDeadlineRuleIds, readinessRuleParameters),
   ])
   const names = Object.keys(readinessRuleParameters) as ReadinessRuleParameter[]
   return spans.map(({from, to}) => ({
@@ -54,7 +54,7 @@ const cachedReadiness = cached(
     const fixed = {...deps, clock: {...deps.clock, today: () => today}, officeLaw: {changes, today: lawDay}}
     const spans = days.map((to) => ({from: addYears(to, -years), to}))
     const [grounds, evidence] = await Promise.all([
-      readCollectorInputs(fixed, unitId, spans),
+      loadConformanceCheckInputs(fixed, unitId, spans),
       listStandardEvidence(db, unitId),
     ])
     return new Map(grounds.map((each) => [each.conduct.day, calculateReadiness(each, evidence)]))

@@ -1,19 +1,19 @@
 import type {Translate} from '#core'
 import type {Day, Lang} from '#thai'
-import type {PageReader} from '#web'
+import type {PageViewerContext} from '#web'
 import {assessmentPath, assessmentsPath} from '../assessment/assessment.ts'
 import {assessmentName} from '../assessment/assessment-text.page.ts'
 import {calculateAssessmentResult} from '../assessment/practice-score.ts'
 import type {PracticeScoreTable, QualityAssessmentTable} from '../assessment/tables.ts'
-import {statedVerdict} from '../assessment/verdict.ts'
+import {getManuallyEnteredVerdict} from '../assessment/verdict.ts'
 import {qualityPath, qualityTabs} from '../quality-tabs.ts'
 import {listStandardsEditions, requireStandardsEdition, type Standard, standardPath} from '../standard/standard.ts'
-import {type ReadinessParams, readinessPath, readinessYearChoices} from './params.ts'
+import {type ReadinessParams, readinessLookbackYearOptions, readinessPath} from './params.ts'
 import {
   mapStandardToBaseEditionCodes,
   meanReadinessPercent,
   type Readiness,
-  type ScoredCollectorResult,
+  type ScoredConformanceCheck,
   type StandardReadiness,
   standardReadinessPercent,
 } from './readiness.ts'
@@ -33,7 +33,7 @@ const barWidth = (percent: number | null): string => String(Math.floor(percent ?
 /** Builds the readiness page `/audit/quality`. */
 export function readinessPage(
   {asked: params, readiness, before}: ReadinessPageData,
-  {ability, lang, t, today}: PageReader,
+  {ability, lang, t, today}: PageViewerContext,
 ) {
   const {edition, day, years} = params
   const {standards} = edition
@@ -56,7 +56,7 @@ export function readinessPage(
       keep: hiddenFields(params),
       past: day === today ? null : {on: day, back: readinessPath(qualityPath, {...params, day: today}, today)},
     },
-    periods: readinessYearChoices.map((choice) => ({
+    periods: readinessLookbackYearOptions.map((choice) => ({
       label: choice === 1 ? t('readiness.oneYear') : t('readiness.years', {years: choice}),
       href: readinessPath(qualityPath, params, today, {years: choice}),
       current: choice === years,
@@ -193,7 +193,7 @@ export function listReadinessToDos(
     })
 }
 
-const describeShortfall = ({sight: {shows, against}}: ScoredCollectorResult, t: Translate): string =>
+const describeShortfall = ({sight: {shows, against}}: ScoredConformanceCheck, t: Translate): string =>
   against.length === 0
     ? t('readiness.missing')
     : t('readiness.lacks', {count: against.length, of: shows.length + against.length})
@@ -209,7 +209,7 @@ export function compareWithSelfAssessment(
   {asked: params, readiness}: ReadinessPageData,
   self: QualityAssessmentTable | undefined,
   scores: readonly PracticeScoreTable[],
-  {lang, t, today}: PageReader,
+  {lang, t, today}: PageViewerContext,
 ) {
   const ready = percentText(meanReadinessPercent(readiness, params.edition.standards), t)
   if (!self)
@@ -237,7 +237,9 @@ export function compareWithSelfAssessment(
   const overall = calculateAssessmentResult(scores, by.scale)
   return {
     ready,
-    result: [overall && percentText(overall.percent, t), statedVerdict(self, scores)].filter(Boolean).join(' · '),
+    result: [overall && percentText(overall.percent, t), getManuallyEnteredVerdict(self, scores)]
+      .filter(Boolean)
+      .join(' · '),
     href: assessmentPath(self.id),
     name: t('readiness.self.concluded', {name: assessmentName(self, lang, t), day: self.completedOn ?? ''}),
     gaps: gaps.sort((one, other) => other.points - one.points).slice(0, maxGaps),

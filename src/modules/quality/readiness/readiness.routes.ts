@@ -7,7 +7,7 @@ import {type Ctx, getPageReader, parseQueryParams, type Routes, show} from '#web
 import {listUnitAssessments} from '../assessment/assessment.store.ts'
 import {assessmentsPath, isSelfAssessment} from '../assessment/assessment.ts'
 import {scoresOfAssessments} from '../assessment/practice-score.store.ts'
-import {cycleCard, readinessCard} from '../cards.ts'
+import {buildAssessmentCycleCard, readinessCard} from '../cards.ts'
 import {buildAssessmentTimelinePanel} from '../cycle/cycle.page.ts'
 import {listDueCycleSteps} from '../cycle/cycle.store.ts'
 import {loadAssessmentCycle} from '../cycle/unit-cycle.ts'
@@ -68,7 +68,7 @@ async function showReadiness(ctx: Ctx, deps: Deps): Promise<void> {
   const page = readinessPage(read, reader)
   show(ctx, deps, 'quality/readiness/index', {
     ...(await addDestroyedDataNotice(page, deps.db, since, reader.t)),
-    cards: [cycleCard(cycle, rows, reader), readinessCard(page, reader.t)],
+    cards: [buildAssessmentCycleCard(cycle, rows, reader), readinessCard(page, reader.t)],
     againstSelf: compareWithSelfAssessment(read, self, scores, reader),
     // The first tile is omitted, because overall readiness has its own card.
     otherTiles: page.tiles.slice(1),

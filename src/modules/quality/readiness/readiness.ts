@@ -5,9 +5,14 @@ import {isEvidenceValidOn} from '../evidence/evidence.ts'
 import type {StandardEvidenceTable} from '../evidence/tables.ts'
 import {requireStandardsEdition, type Standard, type StandardsEdition} from '../standard/standard.ts'
 import type {ConformanceCheckInput, ConformanceCheckResult} from './collector.ts'
-import {type CollectorName, collectorsByStandard, conformanceCollectors, readinessBaseEdition} from './collectors.ts'
+import {
+  type CollectorName,
+  conformanceCheckNamesByStandard,
+  conformanceCollectors,
+  readinessBaseEdition,
+} from './collectors.ts'
 
-export type ScoredCollectorResult = {collector: CollectorName; sight: ConformanceCheckResult; percent: number | null}
+export type ScoredConformanceCheck = {collector: CollectorName; sight: ConformanceCheckResult; percent: number | null}
 
 /**
  * The readiness for one standard. `percent` is the share of conforming records, averaged over the collectors; it is
@@ -16,7 +21,7 @@ export type ScoredCollectorResult = {collector: CollectorName; sight: Conformanc
 export type StandardReadiness = {
   code: string
   percent: number | null
-  seen: readonly ScoredCollectorResult[]
+  seen: readonly ScoredConformanceCheck[]
   added: readonly StandardEvidenceTable[]
   asks: boolean
 }
@@ -42,8 +47,8 @@ export function calculateReadiness(
   grounds: ConformanceCheckInput,
   evidence: readonly StandardEvidenceTable[],
 ): Readiness {
-  const resultCache = new Map<CollectorName, ScoredCollectorResult>()
-  const runCollector = (collector: CollectorName): ScoredCollectorResult => {
+  const resultCache = new Map<CollectorName, ScoredConformanceCheck>()
+  const runCollector = (collector: CollectorName): ScoredConformanceCheck => {
     const known = resultCache.get(collector)
     if (known) return known
     const sight = conformanceCollectors[collector](grounds)
@@ -57,7 +62,7 @@ export function calculateReadiness(
   )
   return new Map(
     requireStandardsEdition(readinessBaseEdition).standards.map(({code}) => {
-      const seen = (collectorsByStandard[code] ?? []).map(runCollector)
+      const seen = (conformanceCheckNamesByStandard[code] ?? []).map(runCollector)
       const added = byStandard.get(code) ?? []
       const byPersons = meanOf(added.map(({conforms}) => (conforms === 1 ? 100 : 0)))
       const asks = seen.length === 0 && added.length === 0

@@ -3,7 +3,7 @@
 import {canSome} from '#core'
 import type {FileView} from '#services/files'
 import type {Day} from '#thai'
-import type {PageReader} from '#web'
+import type {PageViewerContext} from '#web'
 import type {StandardEvidenceTable} from '../evidence/tables.ts'
 import {type Standard, standardPath} from '../standard/standard.ts'
 import {listEquivalentStandardsReadiness, percentText, requiredEvidenceText} from './readiness.page.ts'
@@ -21,7 +21,11 @@ const latestReadiness = (past: ReadonlyMap<Day, Readiness>): Readiness => [...pa
 export const listAddedEvidence = (standard: Standard, past: ReadonlyMap<Day, Readiness>): StandardEvidenceTable[] =>
   listEquivalentStandardsReadiness(latestReadiness(past), standard).flatMap(({added}) => added)
 
-export function buildEvidencePanel(standard: Standard, {past, files}: EvidencePanelData, {ability, t}: PageReader) {
+export function buildEvidencePanel(
+  standard: Standard,
+  {past, files}: EvidencePanelData,
+  {ability, t}: PageViewerContext,
+) {
   const behind = listEquivalentStandardsReadiness(latestReadiness(past), standard)
   const seen = new Map(behind.flatMap((each) => each.seen.map((one) => [one.collector, one])))
   const counted = [...seen.values()].flatMap(({collector, sight, percent}) => {

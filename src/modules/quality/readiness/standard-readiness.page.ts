@@ -3,7 +3,7 @@
 import {can, type Translate} from '#core'
 import type {FileView} from '#services/files'
 import type {Day} from '#thai'
-import type {PageReader} from '#web'
+import type {PageViewerContext} from '#web'
 import {assessmentsPath} from '../assessment/assessment.ts'
 import {evidenceWithdrawalPath, newEvidencePath} from '../evidence/evidence.ts'
 import type {StandardEvidenceTable} from '../evidence/tables.ts'
@@ -16,7 +16,7 @@ import {type ReadinessParams, readinessPath} from './params.ts'
 import {listEquivalentStandardsReadiness, percentText, requiredEvidenceText} from './readiness.page.ts'
 import {
   type Readiness,
-  type ScoredCollectorResult,
+  type ScoredConformanceCheck,
   type StandardReadiness,
   standardReadinessPercent,
 } from './readiness.ts'
@@ -34,7 +34,7 @@ export type StandardPageData = {
 }
 
 /** Builds the page `/audit/quality/standards/:code`. */
-export function standardPage(read: StandardPageData, reader: PageReader) {
+export function standardPage(read: StandardPageData, reader: PageViewerContext) {
   const {asked: params, standard, past} = read
   const {lang, t, today} = reader
   const readiness = past.at(-1)?.[1] ?? new Map()
@@ -75,7 +75,7 @@ export function standardPage(read: StandardPageData, reader: PageReader) {
 function buildStandardSection(
   {code, seen, percent, asks}: StandardReadiness,
   read: StandardPageData,
-  {ability, lang, t}: PageReader,
+  {ability, lang, t}: PageViewerContext,
 ) {
   const own = requireStandardsEdition(readinessBaseEdition).standards.find((each) => each.code === code)
   const mayAdd = can(ability, 'add', 'StandardEvidence', {unitId: read.unitId})
@@ -92,7 +92,7 @@ function buildStandardSection(
   }
 }
 
-function buildCollectorSection({collector, sight, percent}: ScoredCollectorResult, t: Translate) {
+function buildCollectorSection({collector, sight, percent}: ScoredConformanceCheck, t: Translate) {
   const all = sight.shows.length + sight.against.length
   return {
     name: t(`readiness.collector.${collector}`),

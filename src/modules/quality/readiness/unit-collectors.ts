@@ -3,10 +3,10 @@ import {pluckIds} from '#lib'
 import {buildAuditorStatuses} from '#modules/audit'
 import {addMonths, type Day, fiscalYearEnd, fiscalYearOf, fiscalYearStart} from '#thai'
 import {
+  type ConformanceCheck,
   type ConformanceCheckInput,
-  type ConformanceCollector,
   classifyConformance,
-  classifyRequiredRecords,
+  classifyRequiredRecordsConformance,
 } from './collector.ts'
 
 /** Whether something happened within this many months before the day; null when no rule gives the number. */
@@ -27,16 +27,16 @@ const auditorsOn = ({conduct}: ConformanceCheckInput, day: Day) =>
   buildAuditorStatuses(pluckIds(conduct.auditors), conduct.auditorRecords, day)
 
 export const auditUnitConformanceChecks = {
-  charterApproved: (grounds) => classifyRequiredRecords('charter', charterInForce(grounds), () => true),
+  charterApproved: (grounds) => classifyRequiredRecordsConformance('charter', charterInForce(grounds), () => true),
   charterPublished: (grounds) =>
-    classifyRequiredRecords(
+    classifyRequiredRecordsConformance(
       'charter',
       charterInForce(grounds),
       ({publishedOn}) => (publishedOn ?? '9') <= grounds.conduct.day,
     ),
   charterReviewed: (grounds) => {
     const {conduct, numbers} = grounds
-    return classifyRequiredRecords('charter', charterInForce(grounds), ({id, approvedOn}) => {
+    return classifyRequiredRecordsConformance('charter', charterInForce(grounds), ({id, approvedOn}) => {
       const reviews = conduct.charterReviews.filter(({charterId}) => charterId === id)
       const looked = latestDateUntil([approvedOn, ...reviews.map(({reviewedOn}) => reviewedOn)], conduct.day)
       // a review counts for its whole fiscal year
@@ -46,32 +46,36 @@ export const auditUnitConformanceChecks = {
   },
   independenceConfirmed: ({conduct, numbers}) => {
     const confirmed = conduct.confirmations.map(({confirmedOn}) => confirmedOn)
-    return classifyRequiredRecords('unit', conduct.unit ? [conduct.unit] : [], () =>
+    return classifyRequiredRecordsConformance('unit', conduct.unit ? [conduct.unit] : [], () =>
       isWithinMonths(latestDateUntil(confirmed, conduct.day), numbers.independenceMonths, conduct.day),
     )
   },
   reportsToGovernor: ({conduct: {unit}}) =>
-    classifyRequiredRecords('unit', unit ? [unit] : [], ({aboveKind}) => aboveKind === 'province'),
+    classifyRequiredRecordsConformance('unit', unit ? [unit] : [], ({aboveKind}) => aboveKind === 'province'),
   ethicsAcknowledged: (grounds) => {
     const {conduct, numbers} = grounds
     const on = auditorsOn(grounds, conduct.day)
-    return classifyRequiredRecords('auditor', conduct.auditors, ({id}) =>
+    return classifyRequiredRecordsConformance('auditor', conduct.auditors, ({id}) =>
       isWithinMonths(on.get(id)?.ethicsAcknowledgedOn, numbers.ethicsMonths, conduct.day),
     )
   },
   noOtherDuty: (grounds) => {
     const on = auditorsOn(grounds, grounds.conduct.day)
-    return classifyRequiredRecords('auditor', grounds.conduct.auditors, ({id}) => on.get(id)?.otherDuties.length === 0)
+    return classifyRequiredRecordsConformance(
+      'auditor',
+      grounds.conduct.auditors,
+      ({id}) => on.get(id)?.otherDuties.length === 0,
+    )
   },
   // Training is checked for the last completed fiscal year, because hours may still be added in the current year.
   trained: (grounds) => {
     const {conduct, numbers} = grounds
     const on = auditorsOn(grounds, fiscalYearEnd(fiscalYearOf(conduct.day) - 1))
-    return classifyRequiredRecords('auditor', conduct.auditors, ({id}) =>
+    return classifyRequiredRecordsConformance('auditor', conduct.auditors, ({id}) =>
       numbers.trainingHours === null ? null : (on.get(id)?.trainingHours ?? 0) >= numbers.trainingHours,
     )
   },
-} as const satisfies Record<string, ConformanceCollector>
+} as const satisfies Record<string, ConformanceCheck>
 
 /** The plans of the fiscal years in the period. */
 function listApprovedPlans({conduct: {plans, from, day}}: ConformanceCheckInput) {
@@ -89,7 +93,7 @@ const listApprovedPlanItems = (grounds: ConformanceCheckInput) => {
 
 export const auditPlanConformanceChecks = {
   universeAssessed: ({conduct: {riskAssessments, from, day}}) =>
-    classifyRequiredRecords(
+    classifyRequiredRecordsConformance(
       'risk',
       riskAssessments.filter(({fiscalYear}) => fiscalYearOf(from) <= fiscalYear && fiscalYear <= fiscalYearOf(day)),
       ({things, assessed, completedOn}) => things > 0 && assessed === things && (completedOn ?? '9') <= day,
@@ -99,38 +103,38 @@ export const auditPlanConformanceChecks = {
     const own = longTermPlans.filter(
       ({approvedOn, fromYear, toYear}) => (approvedOn ?? '9') <= day && fromYear <= year && year <= toYear,
     )
-    return classifyRequiredRecords('longTermPlan', own.slice(-1), () => true)
+    return classifyRequiredRecordsConformance('longTermPlan', own.slice(-1), () => true)
   },
-  procedures: ({conduct: {procedures}}) => classifyRequiredRecords('procedure', procedures, () => true),
+  procedures: ({conduct: {procedures}}) => classifyRequiredRecordsConformance('procedure', procedures, () => true),
   // A plan must be approved by the last day of the previous fiscal year, as the Ministry of Finance's rule requires.
   planInTime: (grounds) =>
-    classifyRequiredRecords(
+    classifyRequiredRecordsConformance(
       'plan',
       listApprovedPlans(grounds),
       ({fiscalYear, approvedOn}) => (approvedOn ?? '9') < fiscalYearStart(fiscalYear),
     ),
   planFromRisk: (grounds) => {
     const {conduct, numbers} = grounds
-    return classifyRequiredRecords('plan', listApprovedPlans(grounds), ({fiscalYear, approvedOn}) => {
+    return classifyRequiredRecordsConformance('plan', listApprovedPlans(grounds), ({fiscalYear, approvedOn}) => {
       const on = conduct.riskAssessments.find((each) => each.fiscalYear === fiscalYear)?.completedOn ?? null
       if (numbers.planRiskMonths === null) return null
       return on !== null && on <= (approvedOn ?? '') && (approvedOn ?? '9') <= addMonths(on, numbers.planRiskMonths)
     })
   },
   planPublished: (grounds) =>
-    classifyRequiredRecords(
+    classifyRequiredRecordsConformance(
       'plan',
       listApprovedPlans(grounds),
       ({publishedOn}) => (publishedOn ?? '9') <= grounds.conduct.day,
     ),
   daysPlanned: (grounds) =>
-    classifyRequiredRecords(
+    classifyRequiredRecordsConformance(
       'planItem',
       listApprovedPlanItems(grounds),
       ({personDays, auditors}) => personDays > 0 && auditors !== '[]',
     ),
   budgetPlanned: (grounds) =>
-    classifyRequiredRecords('planItem', listApprovedPlanItems(grounds), ({budget}) => budget > 0),
+    classifyRequiredRecordsConformance('planItem', listApprovedPlanItems(grounds), ({budget}) => budget > 0),
   // Only the plans of completed fiscal years are checked.
   planCarriedOut: (grounds) => {
     const {carriedOut, day} = grounds.conduct
@@ -143,4 +147,4 @@ export const auditPlanConformanceChecks = {
     const noted = annualReports.filter(({notedOn}) => (notedOn ?? '9') <= day)
     return classifyConformance('plan', ended, ({fiscalYear}) => noted.some((each) => each.fiscalYear === fiscalYear))
   },
-} as const satisfies Record<string, ConformanceCollector>
+} as const satisfies Record<string, ConformanceCheck>

@@ -1,6 +1,6 @@
 import type {Tx} from '#core'
 import {conflict, invalid, invalidField, newId, notFound, type Problem, pluckIds} from '#lib'
-import {completedEngagements, engagementsById} from '#modules/audit'
+import {completedEngagements, loadEngagementSummariesById} from '#modules/audit'
 import {invalidateAllAbilities} from '#services/accounts'
 import {field, type VersionedInput} from '#web'
 import {optionalText} from '#web/fields'
@@ -133,7 +133,7 @@ async function nextInStratum(
   all: readonly SampledEngagementTable[],
 ): Promise<PopulationMember | null> {
   const members = readSamplePopulation(population)
-  const now = await engagementsById(tx.db, pluckIds(members))
+  const now = await loadEngagementSummariesById(tx.db, pluckIds(members))
   const gone = members
     .filter(({id}) => now.get(id)?.state === 'cancelled' || now.get(id)?.destroyedOn)
     .map(({id}) => id)
@@ -151,7 +151,7 @@ export async function addSampledEngagement(
 ): Promise<void> {
   const assessment = await lockForSampling(tx, id)
   tx.require('edit', assessmentSubject, assessment)
-  const engagement = (await engagementsById(tx.db, [engagementId])).get(engagementId)
+  const engagement = (await loadEngagementSummariesById(tx.db, [engagementId])).get(engagementId)
   const refused = (key: string) => invalidField('engagementId', `assessor.problem.${key}`)
   if (!engagement || engagement.destroyedOn || engagement.unitId !== assessment.unitId)
     throw invalidField('engagementId', 'form.choiceUnknown')

@@ -1,8 +1,23 @@
 import {type Action, can, type Deps, type Translate} from '#core'
 import {notFound} from '#lib'
-import {type CompletedEngagement, completedEngagements, engagementPath, engagementsById} from '#modules/audit'
+import {
+  type CompletedEngagement,
+  completedEngagements,
+  engagementPath,
+  loadEngagementSummariesById,
+} from '#modules/audit'
 import {addYears, bangkokDay, fiscalYearEnd, fiscalYearOf, fiscalYearStart, formatDay} from '#thai'
-import {type Ctx, fact, field, formGroup, getPageReader, type PageReader, pageHead, type Routes, show} from '#web'
+import {
+  type Ctx,
+  fact,
+  field,
+  formGroup,
+  getPageReader,
+  type PageViewerContext,
+  pageHead,
+  type Routes,
+  show,
+} from '#web'
 import {assessmentSubject, assessmentsPath, isAssessmentCompleted} from '../assessment/assessment.ts'
 import {assessmentCrumbs} from '../assessment/assessment-forms.ts'
 import {assessmentName} from '../assessment/assessment-text.page.ts'
@@ -30,7 +45,10 @@ const stratumText = (strata: EngagementSampleTable['strata'], stratum: string, t
   strata === 'kind' ? t(`audit.kind.${stratum}`) : t('assessor.sample.ofYear', {year: stratum})
 
 /** Builds the page `/audit/quality/assessments/:id/sample`. */
-function samplePage({assessment, sample, rows, engagements}: EngagementSamplePageData, {ability, lang, t}: PageReader) {
+function samplePage(
+  {assessment, sample, rows, engagements}: EngagementSamplePageData,
+  {ability, lang, t}: PageViewerContext,
+) {
   const path = samplePath(assessment.id)
   const may = (action: Action<'QualityAssessment'>) =>
     !isAssessmentCompleted(assessment) && can(ability, action, assessmentSubject, assessment)
@@ -87,7 +105,7 @@ function samplePage({assessment, sample, rows, engagements}: EngagementSamplePag
 }
 
 /** Everything that is needed to draw the same sample again. */
-function describeSampleParameters(sample: EngagementSampleTable, lang: PageReader['lang'], t: Translate) {
+function describeSampleParameters(sample: EngagementSampleTable, lang: PageViewerContext['lang'], t: Translate) {
   const day = (value: string) => formatDay(value, lang, 'short')
   return [
     fact(
@@ -180,7 +198,7 @@ export function sampleRoutes(router: Routes, deps: Deps): void {
     fields: {reason},
     async page(assessment, t, {params}) {
       const row = (await listSampledEngagements(db, assessment.id)).find(({id}) => id === params.sampled)
-      const engagement = row && (await engagementsById(db, [row.engagementId])).get(row.engagementId)
+      const engagement = row && (await loadEngagementSummariesById(db, [row.engagementId])).get(row.engagementId)
       if (!row || !engagement) throw notFound()
       const labels = formLabels(row.stratum === null ? 'drop' : 'replace', t)
       return {...labels, lead: `${engagement.title} ${labels.lead}`}
@@ -197,7 +215,7 @@ async function showSample(ctx: Ctx, deps: Deps): Promise<void> {
     assessment,
     sample: (await findEngagementSample(deps.db, assessment.id)) ?? null,
     rows,
-    engagements: await engagementsById(
+    engagements: await loadEngagementSummariesById(
       deps.db,
       rows.map(({engagementId}) => engagementId),
     ),

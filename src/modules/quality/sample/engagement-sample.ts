@@ -2,7 +2,7 @@
 // so anyone can reproduce it.
 
 import {z} from 'zod'
-import {frozenJsonReader} from '#lib'
+import {createImmutableJsonReader} from '#lib'
 import {type CompletedEngagement, drawSample, hashOfLines} from '#modules/audit'
 import {assessmentPath} from '../assessment/assessment.ts'
 
@@ -10,16 +10,16 @@ export const samplePath = (assessmentId: string): string => `${assessmentPath(as
 
 /** The attributes by which the population can be stratified. Each stratum gets its share of the sample. */
 export const strataKinds = ['kind', 'year'] as const
-export type Strata = (typeof strataKinds)[number]
+export type StratificationKind = (typeof strataKinds)[number]
 
 const memberSchema = z.object({id: z.string(), stratum: z.string()})
 export type PopulationMember = z.infer<typeof memberSchema>
-export const readSamplePopulation = frozenJsonReader('sample population', z.array(memberSchema))
+export const readSamplePopulation = createImmutableJsonReader('sample population', z.array(memberSchema))
 
 /** The population as it is stored, ordered by id. */
 export const buildEngagementPopulation = (
   completed: readonly CompletedEngagement[],
-  strata: Strata,
+  strata: StratificationKind,
 ): PopulationMember[] =>
   completed
     .map(({id, kind, fiscalYear}) => ({id, stratum: strata === 'kind' ? kind : String(fiscalYear)}))

@@ -1,6 +1,6 @@
 import type {Json} from '#lib'
 import type {RecordedByColumns} from '../assessment/tables.ts'
-import type {PopulationMember, Strata} from './engagement-sample.ts'
+import type {PopulationMember, StratificationKind} from './engagement-sample.ts'
 
 declare module '#core' {
   interface Database {
@@ -18,7 +18,7 @@ export type EngagementSampleTable = RecordedByColumns & {
   unitId: string
   seed: string
   size: number
-  strata: Strata
+  strata: StratificationKind
   fromDay: string
   toDay: string
   population: Json<PopulationMember[]>

@@ -4,7 +4,7 @@ import {arabicDigits} from '#thai'
 type Band = {from: number; th: string; en: string}
 
 /** Parses lines such as '80 ดี'. Returns null unless all percentages are different and the lowest is 0. */
-export function parseBands(text: string): Band[] | null {
+export function parseScoreBands(text: string): Band[] | null {
   const bands = text
     .split('\n')
     .filter((line) => line.trim())
@@ -16,5 +16,5 @@ export function parseBands(text: string): Band[] | null {
   return limits.has(0) && limits.size === bands.length && bands.every(({from}) => from <= 100) ? bands : null
 }
 
-export const findBand = (bands: readonly Band[], percent: number): Band | undefined =>
+export const findScoreBandForPercent = (bands: readonly Band[], percent: number): Band | undefined =>
   bands.toSorted((a, b) => b.from - a.from).find(({from}) => from <= percent)

@@ -2,7 +2,7 @@
 import {type Reader, withEvents} from '#core'
 import type {Day} from '#thai'
 import type {RecordedByColumns} from '../assessment/tables.ts'
-import {parseBands} from './bands.ts'
+import {parseScoreBands} from './bands.ts'
 import {findStandardsInForce, type StandardsEdition} from './standard.ts'
 
 declare module '#core' {
@@ -39,5 +39,5 @@ export const readEditionInUse = async (db: Reader, unitId: string, day: Day): Pr
  * over those in the standards edition's JSON file. The files bundled with Mukda define no ranges.
  */
 export async function readVerdictScoreBands(db: Reader, unitId: string, {edition, scale}: StandardsEdition) {
-  return parseBands((await readEditionChoice(db, unitId, edition))?.bands ?? '') ?? scale.conclusion.bands
+  return parseScoreBands((await readEditionChoice(db, unitId, edition))?.bands ?? '') ?? scale.conclusion.bands
 }

@@ -62,7 +62,7 @@ const editionSchema = z.strictObject({
 
 type EditionFile = z.infer<typeof editionSchema>
 
-export type EditionText = {path: string; text: string}
+export type StandardsEditionSourceFile = {path: string; text: string}
 type EditionContext = {file: EditionFile; report: ReportCatalogueProblem}
 
 /**
@@ -81,7 +81,7 @@ export const loadStandardsEditions = (dir: string) =>
  * Parses and validates the contents of edition files.
  * @throws CatalogueError
  */
-export function parseStandardsEditions(texts: readonly EditionText[]) {
+export function parseStandardsEditions(texts: readonly StandardsEditionSourceFile[]) {
   const problems: CatalogueProblem[] = []
   const read = texts.flatMap(({path, text}) => readFile(path, text, createProblemReporter(path, problems)) ?? [])
   for (const one of read) {

@@ -8,14 +8,14 @@ import {
   field,
   formGroup,
   getPageReader,
-  type PageReader,
+  type PageViewerContext,
   parseQueryParams,
   type Routes,
   show,
 } from '#web'
 import {buildFieldError} from '#web/fields'
 import {qualityTabs} from '../quality-tabs.ts'
-import {parseBands} from './bands.ts'
+import {parseScoreBands} from './bands.ts'
 import {saveEditionChoice} from './edition-choice.actions.ts'
 import {readEditionChoice, readEditionInUse, readVerdictScoreBands} from './edition-choice.store.ts'
 import {
@@ -31,7 +31,11 @@ const choicePath = (edition: string) => `/audit/quality/editions/${edition}`
 type UnitUse = {isInUse: boolean; usedFrom: string | null; bands: Awaited<ReturnType<typeof readVerdictScoreBands>>}
 
 /** Builds the page `/audit/quality/standards`. */
-function standardsPage(edition: StandardsEdition, {isInUse, usedFrom, bands}: UnitUse, {ability, lang, t}: PageReader) {
+function standardsPage(
+  edition: StandardsEdition,
+  {isInUse, usedFrom, bands}: UnitUse,
+  {ability, lang, t}: PageViewerContext,
+) {
   const {from, to, scale, citation} = edition
   return {
     title: edition.name[lang],
@@ -116,7 +120,7 @@ export function standardRoutes(router: Routes, deps: Deps): void {
       values: ({choice}) => choice,
       version: ({choice}) => choice?.version ?? 0,
       lead: ({name}) => ({name}),
-      check: ({bands}) => (bands && !parseBands(bands) ? [buildFieldError('bands', 'standard.invalidBands')] : []),
+      check: ({bands}) => (bands && !parseScoreBands(bands) ? [buildFieldError('bands', 'standard.invalidBands')] : []),
       run: (tx, {unitId, edition}, input, {version}) => saveEditionChoice(tx, {unitId, edition, ...input}, version),
       redirect: (_, {edition}) => `${standardsPath}?edition=${edition}`,
     },

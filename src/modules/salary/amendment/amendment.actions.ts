@@ -2,16 +2,22 @@
 // salary. An official's original increase stays in force until the amending order is issued.
 import {can, type Deps, type RecordedEvent, type Tx, transact, translator} from '#core'
 import {conflict, forbidden, invalid, invalidField, pluckIds} from '#lib'
-import {discardSalaryIncreaseOrder, isOwnFile, type OrderTable, parseIncreaseTerms} from '#modules/personnel'
+import {discardSalaryIncreaseOrder, isOwnFile, type OrderTable, parseSalaryIncreaseTerms} from '#modules/personnel'
 import {type JobRunner, scheduleJob} from '#services/jobs'
 import {loadSalaryLaw} from '../law.ts'
 import {diffEligibilityAnswers} from '../line/line.actions.ts'
-import {linesInOrders, listLineEditions, loadLineFigures, salaryLines, updateSalaryLines} from '../line/line.store.ts'
-import {parseLineAnswers, parseLineReasons, type SalaryLineAnswers} from '../line/line.ts'
-import {recordTypedScore} from '../line/typed-score.actions.ts'
+import {
+  listLineEditions,
+  listSalaryLinesInOrders,
+  loadSalaryLineFigures,
+  salaryLines,
+  updateSalaryLines,
+} from '../line/line.store.ts'
+import {type HrEnteredEligibilityFacts, parseLineAnswers, parseLineReasons} from '../line/line.ts'
+import {saveManuallyEnteredScore} from '../line/typed-score.actions.ts'
 import {createSalaryOrderDrafter} from '../order/draft.actions.ts'
 import {isSalaryOrderIssued} from '../order/order.ts'
-import {listSalaryOrderEntries, salariesBeingAmended} from '../order/pay.store.ts'
+import {listSalaryOrderEntries, loadSalariesBeingAmended} from '../order/pay.store.ts'
 import {arrearsCutoffDate} from '../order/pay-plan.ts'
 import {loadArrearsCalculator} from '../order/recalculate.ts'
 import {calculatePoolTotals, parsePoolTerms} from '../pool/pool.ts'
@@ -23,7 +29,7 @@ import {
   listRoundsWithOrders,
   mayEventAffectSalaryResults,
   selectOutdatedSalaryLines,
-  setAmendmentFlags,
+  setSalaryLineAmendmentFlags,
 } from './amendment.store.ts'
 import {
   isReadyToAmend,
@@ -31,7 +37,7 @@ import {
   listSalaryResultsToAmend,
   needsAmending,
   type ResultToAmend,
-  type SalaryRuling,
+  type RevisedSalaryDecision,
 } from './amendment.ts'
 import {syncSalaryNewcomers} from './newcomers.actions.ts'
 
@@ -55,7 +61,7 @@ async function lockOrderedRounds(tx: Tx): Promise<string[]> {
   return own
 }
 
-async function lockedResults(tx: Tx, deps: Deps, officialIds: string[], rulings: SalaryRuling[] = []) {
+async function lockedResults(tx: Tx, deps: Deps, officialIds: string[], rulings: RevisedSalaryDecision[] = []) {
   const own = await lockOrderedRounds(tx)
   return (await listSalaryResultsToAmend(deps, tx.db, {officialIds, rulings})).filter(({round}) =>
     own.includes(round.id),
@@ -71,7 +77,7 @@ async function calculateAmendedBudget(tx: Tx, deps: Deps, results: ResultToAmend
   const pool = await salaryPools.locked(tx, line.poolId, null)
   const law = await loadSalaryLaw(deps, tx.db, round)
   const amended = new Map(results.map((each) => [each.was.id, {...each.line, ...each.increase}]))
-  const all = await loadLineFigures(tx.db, 'poolId', pool.id)
+  const all = await loadSalaryLineFigures(tx.db, 'poolId', pool.id)
   const {budget, used} = calculatePoolTotals(
     all.map((each) => amended.get(each.id) ?? each),
     parsePoolTerms(pool),
@@ -103,10 +109,10 @@ async function draftForPool(tx: Tx, {results: all, pool, budget, used}: AmendedP
   const issued = (await ordersOfRound(tx.db, round.id)).filter(
     (order) => isSalaryOrderIssued(order) && order.kind === 'salary',
   )
-  const ofPool = issued.find((order) => parseIncreaseTerms(order)?.poolId === pool.id) ?? issued[0]
+  const ofPool = issued.find((order) => parseSalaryIncreaseTerms(order)?.poolId === pool.id) ?? issued[0]
   const draft = await createSalaryOrderDrafter(tx, round)
   const owed = await loadArrearsCalculator(tx.db, round, all)
-  const planned = await salariesBeingAmended(tx.db)
+  const planned = await loadSalariesBeingAmended(tx.db)
   const ids: string[] = []
   for (const group of Map.groupBy(all, ({was, line}) => `${was.orderId} ${line.retires}`).values()) {
     const {id, cites, secret} = (issued.find((order) => order.id === group[0]?.was.orderId) ?? ofPool) as OrderTable
@@ -150,7 +156,7 @@ async function draftAmendments(
     throw invalidField('funding', 'salaryLine.problem.overBudget', {pools: over.join(', ')})
   const ids: string[] = []
   for (const each of byPool) ids.push(...(await draftForPool(tx, each, each.needsFunding ? funding : null)))
-  await setAmendmentFlags(
+  await setSalaryLineAmendmentFlags(
     tx.db,
     ready.map(({was}) => was.id),
     1,
@@ -174,7 +180,7 @@ export async function amendSalaryResults(
   return first
 }
 
-type Amendment = AmendmentGrounds & {answers: SalaryLineAnswers; ownPercent: number | null}
+type Amendment = AmendmentGrounds & {answers: HrEnteredEligibilityFacts; ownPercent: number | null}
 
 /**
  * Drafts the amendment of one result with new answers or a new percentage, for example after a grievance.
@@ -189,7 +195,7 @@ export async function amendSalaryLine(tx: Tx, deps: Deps, shown: SalaryLineTable
   const round = await salaryRoundEntity.lockForUpdate(tx, roundId, 'edit', null)
   if (line.state !== 'ordered' && (line.state !== 'open' || round.state !== 'ordered'))
     throw conflict('salaryLine.problem.notOrdered')
-  const {answers} = await recordTypedScore(tx, deps, {...shown, round}, input.answers)
+  const {answers} = await saveManuallyEnteredScore(tx, deps, {...shown, round}, input.answers)
   const found = await lockedResults(tx, deps, [officialId], [{roundId, officialId, answers, ownPercent, remark}])
   const result = found.find(({was}) => was.id === id)
   if (!result) throw invalidField('', 'salaryLine.problem.same')
@@ -207,7 +213,7 @@ export async function amendSalaryLine(tx: Tx, deps: Deps, shown: SalaryLineTable
  * memorandum states this.
  */
 export async function redraftAmendments(tx: Tx, deps: Deps, drafts: readonly OrderTable[]) {
-  const editions = await linesInOrders(tx.db, pluckIds(drafts))
+  const editions = await listSalaryLinesInOrders(tx.db, pluckIds(drafts))
   const officialIds = (await listSalaryOrderEntries(tx.db, drafts)).map(({officialId}) => officialId)
   for (const {id} of drafts) await discardSalaryIncreaseOrder(tx, id, t('salaryRound.form.changes.title'))
   await updateSalaryLines(
@@ -221,7 +227,7 @@ export async function redraftAmendments(tx: Tx, deps: Deps, drafts: readonly Ord
     ownPercent,
     remark,
   }))
-  const funding = drafts.map((order) => parseIncreaseTerms(order)?.funding).find(Boolean) ?? ''
+  const funding = drafts.map((order) => parseSalaryIncreaseTerms(order)?.funding).find(Boolean) ?? ''
   const grounds = {remark: editions[0]?.remark ?? t('salaryLine.toAmend.remark'), funding}
   const orderIds = await draftAmendments(tx, deps, await lockedResults(tx, deps, officialIds, rulings), grounds)
   return {orderIds, href: orderIds.length === 0 ? amendmentsPath : null}
@@ -261,7 +267,7 @@ export const recheckSalaryResults: JobRunner = async (deps, {caller, payload}) =
       for (const id of new Set(changed.map(({roundId}) => roundId)))
         salaryRoundEntity.tell(tx, await salaryRoundEntity.locked(tx, id, null), 'rechecked')
       for (const [flag, ids] of Map.groupBy(pluckIds(changed), (id) => flags.get(id) ?? null))
-        await setAmendmentFlags(tx.db, ids, flag)
+        await setSalaryLineAmendmentFlags(tx.db, ids, flag)
     })
   return {}
 }

@@ -4,8 +4,8 @@ import {type Deps, type Translate, translator} from '#core'
 import {orderPath, sumMonthlyAmounts} from '#modules/personnel'
 import {fullName} from '#thai'
 import {type Ctx, field, formGroup, type Routes, translatorFor} from '#web'
-import {optionalTickedValues} from '#web/fields'
-import {bahtOrNull} from '../increase.ts'
+import {optionalCheckboxValuesSchema} from '#web/fields'
+import {formatBahtOrNull} from '../increase.ts'
 import {describeEligibilityReasons} from '../line/calculation-steps.ts'
 import {amendmentFields} from '../line/line.fields.ts'
 import {describeEffectOnLaterSalaries, listExclusionReasonMessageKeys} from '../order/order.ts'
@@ -33,8 +33,8 @@ async function loadFlaggedResults(ctx: Ctx, deps: Deps) {
 function buildResultItem(each: ResultToAmend, arrears: number, t: Translate) {
   const {was, line, increase, round, special, waitsFor} = each
   const pay = (salary: number | null, raised: number | null, specialPay = 0) => ({
-    'column.salaryAfter': bahtOrNull((salary ?? 0) + (raised ?? 0)),
-    'column.specialPay': bahtOrNull(specialPay),
+    'column.salaryAfter': formatBahtOrNull((salary ?? 0) + (raised ?? 0)),
+    'column.specialPay': formatBahtOrNull(specialPay),
   })
   const before = pay(was.salary, was.raised, special?.specialPay)
   const result = [
@@ -82,7 +82,7 @@ export function amendmentRoutes(router: Routes, deps: Deps): void {
   formGroup(router, deps, {messages: 'salaryLine', above: (_, t) => [roundsCrumb(t)]})('amendAll', {
     path: amendmentsPath,
     load: (ctx: Ctx) => loadFlaggedResults(ctx, deps),
-    fields: {people: field.custom({kind: 'checkboxes'}, optionalTickedValues()), ...amendmentFields},
+    fields: {people: field.custom({kind: 'checkboxes'}, optionalCheckboxValuesSchema()), ...amendmentFields},
     widgets: ({people}) => ({people: {options: [...people].map(([value, label]) => ({value, label}))}}),
     suggest: ({people}) => ({people: [...people.keys()], remark: translator('th')('salaryLine.toAmend.remark')}),
     view: 'salary/amendments',

@@ -27,7 +27,7 @@ export const selectLinesToAmend = (db: Reader) =>
 export const selectOutdatedSalaryLines = (db: Reader) =>
   db.selectFrom('salaryLine').where('toAmend', 'in', [0, 1]).where('state', 'in', ['ordered', 'open'])
 
-export const setAmendmentFlags = (db: Writer, ids: string[], toAmend: 0 | 1 | null) =>
+export const setSalaryLineAmendmentFlags = (db: Writer, ids: string[], toAmend: 0 | 1 | null) =>
   inBatches(ids, (batch) => db.updateTable('salaryLine').set({toAmend}).where('id', 'in', batch).execute())
 
 /**

@@ -4,15 +4,18 @@ import type {Deps, Reader} from '#core'
 import type {OrderTable} from '#modules/personnel'
 import {linesOfRound, listSalaryLinesOfOfficials} from '../line/line.store.ts'
 import {givesSpecialPay, type IssuedSalaryResult, loadIssuedSalaryLookup} from '../order/issued.ts'
-import {isOrderAbandoned, isOrderedByProvince, isSalaryOrderIssued} from '../order/order.ts'
-import {listSalaryOrderEntries, type PlannedSalaries, salariesBeingAmended} from '../order/pay.store.ts'
+import {belongsInProvincialSalaryOrder, isOrderAbandoned, isSalaryOrderIssued} from '../order/order.ts'
+import {listSalaryOrderEntries, loadSalariesBeingAmended, type PlannedSalaries} from '../order/pay.store.ts'
 import {type RecalculatedResult, recalculateSalaryLines} from '../order/recalculate.ts'
 import {ordersOfRound} from '../round/round.store.ts'
 import type {SalaryLineTable, SalaryRoundTable} from '../tables.ts'
 import {listRoundsWithOrders} from './amendment.store.ts'
 
 /** HR's revised decision about one official in one round. */
-export type SalaryRuling = Pick<SalaryLineTable, 'roundId' | 'officialId' | 'answers' | 'ownPercent' | 'remark'>
+export type RevisedSalaryDecision = Pick<
+  SalaryLineTable,
+  'roundId' | 'officialId' | 'answers' | 'ownPercent' | 'remark'
+>
 
 /**
  * A recalculated result that may need an amendment. `waitsFor` is a pending order for the same official and round,
@@ -29,7 +32,7 @@ export const isReadyToAmend = ({line, lacksRate, waitsFor}: ResultToAmend): bool
   line.verdict !== 'unanswered' && !lacksRate && !waitsFor
 
 export function needsAmending({was, line, increase, steps, special, waitsFor, isRuled}: ResultToAmend): boolean {
-  if (was.state === 'open') return isOrderedByProvince(line) || line.verdict === 'unanswered'
+  if (was.state === 'open') return belongsInProvincialSalaryOrder(line) || line.verdict === 'unanswered'
   if (line.verdict !== was.verdict || line.salary !== was.salary || increase.raised !== was.raised) return true
   if (increase.specialPay !== was.specialPay) return true
   if (waitsFor) return waitsFor.correctsOrderId !== null && waitsFor.kind === 'salary'
@@ -37,7 +40,7 @@ export function needsAmending({was, line, increase, steps, special, waitsFor, is
   return isRuled && (line.recorded !== was.recorded || line.grade !== was.grade)
 }
 
-type Query = {officialIds: string[] | null; rulings?: readonly SalaryRuling[]}
+type Query = {officialIds: string[] | null; rulings?: readonly RevisedSalaryDecision[]}
 
 async function findChangedInRound(
   deps: Deps,
@@ -77,7 +80,7 @@ async function findChangedInRound(
 
 /** Lists the results whose records have changed or that must be amended, earliest round first. `officialIds`: null for everybody. */
 export async function listChangedSalaryResults(deps: Deps, db: Reader, query: Query): Promise<ResultToAmend[]> {
-  const planned = await salariesBeingAmended(db)
+  const planned = await loadSalariesBeingAmended(db)
   const found: ResultToAmend[] = []
   for (const round of await listRoundsWithOrders(db))
     for (const each of await findChangedInRound(deps, db, round, query, planned)) {

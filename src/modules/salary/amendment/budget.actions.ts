@@ -2,22 +2,22 @@
 // them.
 import type {Deps, Reader, RecordedEvent, Tx} from '#core'
 import {pluckIds} from '#lib'
-import {type OrderTable, parseIncreaseTerms, updateDraftOrderBudget} from '#modules/personnel'
+import {type OrderTable, parseSalaryIncreaseTerms, updateDraftOrderBudget} from '#modules/personnel'
 import {loadSalaryLaw} from '../law.ts'
-import {linesInOrders, loadLineFigures} from '../line/line.store.ts'
+import {listSalaryLinesInOrders, loadSalaryLineFigures} from '../line/line.store.ts'
 import {calculatePoolTotals, parsePoolTerms} from '../pool/pool.ts'
-import {listRoundPools, ordersOfRound, roundsOfOrders, salaryRoundEntity} from '../round/round.store.ts'
+import {findSalaryRoundsOfOrders, listRoundPools, ordersOfRound, salaryRoundEntity} from '../round/round.store.ts'
 import type {SalaryPoolTable} from '../tables.ts'
 
 const isDraftAmendment = (order: OrderTable) =>
-  order.state === 'draft' && Boolean(parseIncreaseTerms(order)?.arrearsUntil)
+  order.state === 'draft' && Boolean(parseSalaryIncreaseTerms(order)?.arrearsUntil)
 
 /** Returns the results of a pool as they will be once its draft amendments are issued. */
 async function figuresAfterDrafts(db: Reader, {id, roundId}: SalaryPoolTable) {
   const drafts = (await ordersOfRound(db, roundId)).filter(isDraftAmendment)
-  const editions = await linesInOrders(db, ['', ...pluckIds(drafts)])
+  const editions = await listSalaryLinesInOrders(db, ['', ...pluckIds(drafts)])
   const drafted = new Map(editions.map((line) => [line.officialId, line.id]))
-  return (await loadLineFigures(db, 'poolId', id)).filter(
+  return (await loadSalaryLineFigures(db, 'poolId', id)).filter(
     (line) => (drafted.get(line.officialId) ?? line.id) === line.id,
   )
 }
@@ -25,15 +25,15 @@ async function figuresAfterDrafts(db: Reader, {id, roundId}: SalaryPoolTable) {
 /** Updates the budget that draft amendments print, after another order of their round was drafted or ended. */
 export const syncAmendmentBudgets = (deps: Deps) => async (tx: Tx, events: readonly RecordedEvent[]) => {
   const changed = events.filter(({type}) => /\.(drafted|discarded|rejected|issued|cancelled)$/.test(type))
-  for (const roundId of await roundsOfOrders(tx.db, [...new Set(changed.map(({subjectId}) => subjectId))])) {
+  for (const roundId of await findSalaryRoundsOfOrders(tx.db, [...new Set(changed.map(({subjectId}) => subjectId))])) {
     const drafts = (await ordersOfRound(tx.db, roundId)).filter(isDraftAmendment)
     if (drafts.length === 0) continue
     const law = await loadSalaryLaw(deps, tx.db, await salaryRoundEntity.locked(tx, roundId, null))
     for (const pool of await listRoundPools(tx.db, roundId)) {
-      const own = drafts.filter((order) => parseIncreaseTerms(order)?.poolId === pool.id)
+      const own = drafts.filter((order) => parseSalaryIncreaseTerms(order)?.poolId === pool.id)
       if (own.length === 0) continue
       const {budget, used} = calculatePoolTotals(await figuresAfterDrafts(tx.db, pool), parsePoolTerms(pool), law)
-      const funding = own.map((order) => parseIncreaseTerms(order)?.funding).findLast(Boolean) ?? null
+      const funding = own.map((order) => parseSalaryIncreaseTerms(order)?.funding).findLast(Boolean) ?? null
       for (const {id} of own) await updateDraftOrderBudget(tx, id, {budget, used, funding})
     }
   }

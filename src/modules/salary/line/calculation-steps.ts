@@ -3,7 +3,7 @@
 import type {Translate} from '#core'
 import {formatBaht} from '#thai'
 import {fact} from '#web'
-import {hundredthsText, type Increase} from '../increase.ts'
+import {formatHundredthsAsDecimal, type Increase} from '../increase.ts'
 import {isEmployeeRound} from '../round/round.ts'
 import type {SalaryLineTable, SalaryRoundTable} from '../tables.ts'
 import {mergeSalaryEligibilityData, parseLineReasons} from './line.ts'
@@ -33,11 +33,11 @@ export function describeIncreaseCalculation(
   const isCapped = salary !== null && salary + raised === ceiling
   const arithmetic = [
     step('base', baht(base), t(isEmployeeRound(round) ? 'salaryLine.how.ownWage' : 'salaryLine.how.base')),
-    step('percent', hundredthsText(percent)),
+    step('percent', formatHundredthsAsDecimal(percent)),
     step(
       'calculated',
       baht(calculated),
-      t('salaryLine.how.calculated', {base: base ?? 0, percent: hundredthsText(percent)}),
+      t('salaryLine.how.calculated', {base: base ?? 0, percent: formatHundredthsAsDecimal(percent)}),
     ),
     step(
       'raised',
@@ -47,7 +47,7 @@ export function describeIncreaseCalculation(
     ...(specialPay > 0 ? [step('specialPay', baht(specialPay), t('salaryLine.how.specialPay'))] : []),
   ]
   return [
-    step('score', score === null ? null : `${hundredthsText(score)} ${grade ?? ''}`.trim()),
+    step('score', score === null ? null : `${formatHundredthsAsDecimal(score)} ${grade ?? ''}`.trim()),
     step('salary', baht(salary)),
     ...(line.verdict === 'eligible' ? arithmetic : []),
     ...(line.verdict === 'not-eligible'

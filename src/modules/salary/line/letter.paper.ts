@@ -18,14 +18,19 @@ import {
 } from '#services/documents'
 import {type Day, formatDay, fullName, isSameName} from '#thai'
 import {loadGrievanceTimeLimitDays} from '../law.ts'
-import {arrearsTexts, type IssuedSalaryResult, loadIssuedSalaryLookup, loadOrderArrears} from '../order/issued.ts'
-import {orderedIncrease} from '../pool/pool.ts'
+import {
+  buildArrearsParagraphs,
+  type IssuedSalaryResult,
+  loadIssuedSalaryLookup,
+  loadOrderArrears,
+} from '../order/issued.ts'
+import {toIncreaseAmounts} from '../pool/pool.ts'
 import {ordersOfRound, roundById, salaryRoundEntity} from '../round/round.store.ts'
 import {isEmployeeRound, roundName, roundPath, salaryRoundDates} from '../round/round.ts'
 import type {SalaryRoundTable} from '../tables.ts'
 import {describeIncreaseCalculation} from './calculation-steps.ts'
-import {listRoundLineEditions, type NamedSalaryLine} from './line.store.ts'
-import {parseLineRecords} from './line.ts'
+import {listRoundLineEditions, type SalaryLineWithNames} from './line.store.ts'
+import {parseRecordedLineFacts} from './line.ts'
 
 const t = translator('th')
 
@@ -33,7 +38,7 @@ const t = translator('th')
  * Returns the letter's sentence about special pay. Special pay has its own order, so the letter does not promise it
  * until that order is issued.
  */
-function specialPayText(line: NamedSalaryLine, round: SalaryRoundTable, {special}: IssuedSalaryResult): string[] {
+function specialPayText(line: SalaryLineWithNames, round: SalaryRoundTable, {special}: IssuedSalaryResult): string[] {
   if ((line.specialPay ?? 0) !== (special?.specialPay ?? 0)) return [t('salaryRound.paper.specialWaits')]
   if (!special?.specialPay) return []
   return [
@@ -83,7 +88,7 @@ function letterBody(unitId: string, {opening, orderedOn, effectiveOn, steps, not
 }
 
 /** Warns the signer of each letter whose result no longer agrees with the records. */
-export const amendmentWarnings = (lines: readonly NamedSalaryLine[]) =>
+export const amendmentWarnings = (lines: readonly SalaryLineWithNames[]) =>
   lines
     .filter(({toAmend}) => toAmend)
     .map((line) => ({key: 'salaryLine.toAmend.named', values: {name: fullName(line)}}))
@@ -143,7 +148,7 @@ async function findReplacementSigner(
   }
 }
 
-export async function buildSalaryLetters(deps: Deps, round: SalaryRoundTable, lines: readonly NamedSalaryLine[]) {
+export async function buildSalaryLetters(deps: Deps, round: SalaryRoundTable, lines: readonly SalaryLineWithNames[]) {
   const {db, clock} = deps
   const orders = await ordersOfRound(db, round.id)
   const issuedTo = await loadIssuedSalaryLookup(db, orders, lines.length === 1 ? lines[0]?.officialId : undefined)
@@ -160,7 +165,7 @@ export async function buildSalaryLetters(deps: Deps, round: SalaryRoundTable, li
       isFirst: at === 0,
       datedOn: line.letterSentOn ?? clock.today(),
       name: fullName(line),
-      post: formatPositionName(parseLineRecords(line)),
+      post: formatPositionName(parseRecordedLineFacts(line)),
       unit: units.get(line.unitId)?.label ?? '',
       opening: t(line.edition > 1 && hadResult ? 'salaryRound.paper.amended' : 'salaryRound.paper.ordered', {
         issuer: order?.issuer ?? '',
@@ -168,13 +173,13 @@ export async function buildSalaryLetters(deps: Deps, round: SalaryRoundTable, li
       }),
       orderedOn: order?.orderedOn ?? null,
       effectiveOn: order?.effectiveOn ?? null,
-      steps: describeIncreaseCalculation(line, round, orderedIncrease(line), t),
+      steps: describeIncreaseCalculation(line, round, toIncreaseAmounts(line), t),
       notes: [
         ...issued.ever
           .filter((each) => !issued.lines.includes(each))
           .map((each) => t('salaryRound.paper.cancelled', {number: formatOrderNumber(each.order) ?? ''})),
         ...specialPayText(line, round, issued),
-        ...amendments.flatMap(arrearsTexts),
+        ...amendments.flatMap(buildArrearsParagraphs),
       ],
       signerName: order?.signedByName ?? null,
       signerPost: order?.signedByPost ?? null,

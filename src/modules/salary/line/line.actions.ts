@@ -3,15 +3,15 @@ import {type Caller, can, type Deps, type Reader, type Tx} from '#core'
 import {conflict, forbidden, invalidField} from '#lib'
 import {isOwnFile} from '#modules/personnel'
 import {hasOtherRoleHolder} from '#services/accounts'
-import {getFormEntryDate, noteSignature} from '#services/from-paper'
+import {getFormEntryDate, recordSignatureWithoutPageNotice} from '#services/from-paper'
 import type {Day} from '#thai'
 import {loadEligibilityContext} from '../round/changes.ts'
 import {lockOpenSalaryRound} from '../round/round.actions.ts'
 import {listRoundPools} from '../round/round.store.ts'
 import type {SalaryLineTable} from '../tables.ts'
 import {salaryLines} from './line.store.ts'
-import {deriveLineColumns, parseLineAnswers, type SalaryLineAnswers} from './line.ts'
-import {recordTypedScore} from './typed-score.actions.ts'
+import {deriveLineColumns, type HrEnteredEligibilityFacts, parseLineAnswers} from './line.ts'
+import {saveManuallyEnteredScore} from './typed-score.actions.ts'
 
 // No one may answer the questions about their own increase, unless they are the only person in HR. Without this
 // exception, such an office could never order a round.
@@ -37,15 +37,15 @@ async function requireSecondPersonCheck(tx: Tx, deps: Deps, {id, unitId}: Salary
   }))
   const power = {holders: async () => [], isOwnMatter: true, facts}
   const paper = {doneOn: getFormEntryDate(tx), signer: null, paperNumber: null}
-  await noteSignature(tx, deps, 'own-increase-answered', {subjectId: id, unitId}, paper, {power})
+  await recordSignatureWithoutPageNotice(tx, deps, 'own-increase-answered', {subjectId: id, unitId}, paper, {power})
 }
 
 type LineRef = {id: string; roundId: string; version: number}
 
 /** Returns the old and new values of HR's changed answers about an official's eligibility, for the audit trail. */
-export function diffEligibilityAnswers(before: SalaryLineAnswers, after: SalaryLineAnswers) {
-  const names = Object.keys(after) as (keyof SalaryLineAnswers)[]
-  const of = (answers: SalaryLineAnswers) =>
+export function diffEligibilityAnswers(before: HrEnteredEligibilityFacts, after: HrEnteredEligibilityFacts) {
+  const names = Object.keys(after) as (keyof HrEnteredEligibilityFacts)[]
+  const of = (answers: HrEnteredEligibilityFacts) =>
     Object.fromEntries(
       names
         .filter((name) => (before[name] ?? null) !== after[name])
@@ -65,7 +65,7 @@ export async function saveLineAnswers(
   tx: Tx,
   deps: Deps,
   {id, roundId, version}: LineRef,
-  {answers, poolId, remark}: {answers: SalaryLineAnswers; poolId: string; remark: string | null},
+  {answers, poolId, remark}: {answers: HrEnteredEligibilityFacts; poolId: string; remark: string | null},
 ): Promise<void> {
   const round = await lockOpenSalaryRound(tx, roundId)
   const line = await salaryLines.lockForUpdate(tx, id, 'read', version)
@@ -79,7 +79,7 @@ export async function saveLineAnswers(
   // in the salary round, and is not copied to their appraisal.
   const next = isOwn
     ? {answers: JSON.stringify(answers), recorded: line.recorded}
-    : await recordTypedScore(tx, deps, {...line, round}, answers)
+    : await saveManuallyEnteredScore(tx, deps, {...line, round}, answers)
   const {before, after} = diffEligibilityAnswers(parseLineAnswers(line), answers)
   const changes = {
     ...next,

@@ -2,11 +2,16 @@
 import {z} from 'zod'
 import {field, type Input} from '#web'
 import {hundredthsField} from '../hundredths-field.ts'
-import {hundredPercent, hundredthsText} from '../increase.ts'
+import {formatHundredthsAsDecimal, hundredPercent} from '../increase.ts'
 import {isEmployeeRound} from '../round/round.ts'
 import {payGroups} from '../table/salary-table.ts'
 import type {SalaryLineTable, SalaryRoundTable} from '../tables.ts'
-import {listAnswersAboveRecord, parseLineAnswers, parseLineRecords, type SalaryLineAnswers} from './line.ts'
+import {
+  type HrEnteredEligibilityFacts,
+  listAbsenceAnswersExceedingRecords,
+  parseLineAnswers,
+  parseRecordedLineFacts,
+} from './line.ts'
 
 const optional = {optional: true} as const
 
@@ -23,7 +28,7 @@ function decimalFieldUpTo(max: number) {
   return field.custom(widget, schema.pipe(z.transform((typed) => (typed === null ? null : typed / 100))))
 }
 
-export const answerFields = {
+export const salaryEligibilityFields = {
   isHere: yesOrNo('isHere'),
   firstScore: hundredthsField(hundredPercent),
   score: hundredthsField(hundredPercent, {help: true}),
@@ -38,16 +43,16 @@ export const answerFields = {
   payGroup: field.select(payGroups, 'salaryTable.group', optional),
 }
 
-const names = Object.keys(answerFields) as (keyof SalaryLineAnswers)[]
+const names = Object.keys(salaryEligibilityFields) as (keyof HrEnteredEligibilityFacts)[]
 const employeeOnlyFields: readonly string[] = ['firstScore', 'payGroup']
 const commonFields: readonly string[] = ['isHere', 'score', 'monthsServed']
 
-export function omittedAnswerFields(line: SalaryLineTable, round: SalaryRoundTable, canCorrectScore: boolean) {
-  const recorded = parseLineRecords(line)
-  const isAsked = (name: keyof SalaryLineAnswers) => {
+export function getOmittedEligibilityFields(line: SalaryLineTable, round: SalaryRoundTable, canCorrectScore: boolean) {
+  const recorded = parseRecordedLineFacts(line)
+  const isAsked = (name: keyof HrEnteredEligibilityFacts) => {
     if (name === 'isHere') return recorded.isHere !== false
     if (recorded.leaveContradictions?.some(({figure}) => figure === name)) return false
-    if (listAnswersAboveRecord(recorded, parseLineAnswers(line)).includes(name)) return true
+    if (listAbsenceAnswersExceedingRecords(recorded, parseLineAnswers(line)).includes(name)) return true
     const concerns = commonFields.includes(name) || employeeOnlyFields.includes(name) === isEmployeeRound(round)
     if (name === 'firstScore' || name === 'score') return concerns && (recorded.score === null || canCorrectScore)
     return concerns && recorded[name] === null
@@ -55,19 +60,19 @@ export function omittedAnswerFields(line: SalaryLineTable, round: SalaryRoundTab
   return Object.fromEntries(names.filter((name) => !isAsked(name)).map((name) => [name, null]))
 }
 
-export const pickLineAnswers = (input: Input<typeof answerFields>): SalaryLineAnswers =>
+export const pickLineAnswers = (input: Input<typeof salaryEligibilityFields>): HrEnteredEligibilityFacts =>
   Object.fromEntries(names.map((name) => [name, input[name] ?? null]))
 
 export function buildEligibilityFormValues(line: SalaryLineTable) {
   const shown = ([name, value]: [string, unknown]) => {
     if (typeof value === 'boolean') return [name, value ? 'yes' : 'no']
-    return [name, /score/i.test(name) && typeof value === 'number' ? hundredthsText(value) : value]
+    return [name, /score/i.test(name) && typeof value === 'number' ? formatHundredthsAsDecimal(value) : value]
   }
   // HR may have typed a score here before the appraisal had a result. Once the appraisal has one, the typed score is
   // not prefilled, because submitting the form would overwrite the appraisal's result.
   const answers = {
     ...parseLineAnswers(line),
-    ...(parseLineRecords(line).score !== null && {firstScore: null, score: null}),
+    ...(parseRecordedLineFacts(line).score !== null && {firstScore: null, score: null}),
   }
   return {...Object.fromEntries(Object.entries(answers).map(shown)), poolId: line.poolId}
 }

@@ -18,16 +18,16 @@ import {
   formGroup,
   getPageReader,
   loadRecordPanels,
-  type PageReader,
+  type PageViewerContext,
   pageHead,
   type Routes,
   show,
 } from '#web'
 import {amendSalaryLine} from '../amendment/amendment.actions.ts'
 import {hundredthsField} from '../hundredths-field.ts'
-import {hundredPercent, hundredthsText, type Increase} from '../increase.ts'
+import {formatHundredthsAsDecimal, hundredPercent, type Increase} from '../increase.ts'
 import {loadSalaryLaw} from '../law.ts'
-import {isOrderedByProvince} from '../order/order.ts'
+import {belongsInProvincialSalaryOrder} from '../order/order.ts'
 import {recalculateSalaryLines} from '../order/recalculate.ts'
 import {increaseOfLine, parsePoolTerms} from '../pool/pool.ts'
 import {assertSalaryRoundOpen} from '../round/round.actions.ts'
@@ -36,9 +36,9 @@ import {
   amendmentsPath,
   isEmployeeRound,
   poolPath,
-  publicationPath,
   roundCrumbs,
   roundName,
+  roundPublicationPrintPath,
   salaryLinePath,
   salaryRoundDates,
 } from '../round/round.ts'
@@ -48,16 +48,16 @@ import {amendmentWarnings, buildSalaryLetters} from './letter.paper.ts'
 import {mustEnterOwnEligibilityAnswers, saveLineAnswers} from './line.actions.ts'
 import {
   amendmentFields,
-  answerFields,
   buildEligibilityFormValues,
-  omittedAnswerFields,
+  getOmittedEligibilityFields,
   pickLineAnswers,
+  salaryEligibilityFields,
 } from './line.fields.ts'
-import {findNamedSalaryLine, listLineEditions, type NamedSalaryLine} from './line.store.ts'
-import {mergeSalaryEligibilityData, parseLineAnswers, parseLineReasons, parseLineRecords} from './line.ts'
+import {findSalaryLineWithNames, listLineEditions, type SalaryLineWithNames} from './line.store.ts'
+import {mergeSalaryEligibilityData, parseLineAnswers, parseLineReasons, parseRecordedLineFacts} from './line.ts'
 import {hasCorrectableScore, listScoreOverwriteConfirmations} from './typed-score.actions.ts'
 
-type LoadedLine = NamedSalaryLine & {round: SalaryRoundTable; pool: SalaryPoolTable}
+type LoadedLine = SalaryLineWithNames & {round: SalaryRoundTable; pool: SalaryPoolTable}
 
 const lineCrumbs = (line: LoadedLine, t: Translate) => [
   ...roundCrumbs(line.round, t),
@@ -72,7 +72,7 @@ const conditions = [
 
 function describeConditions(line: LoadedLine, t: Translate) {
   const now = mergeSalaryEligibilityData(line, line.round)
-  const recorded = parseLineRecords(line)
+  const recorded = parseRecordedLineFacts(line)
   const answers: Record<string, unknown> = parseLineAnswers(line)
   return conditions.slice(0, isEmployeeRound(line.round) ? 1 : undefined).map((name) => {
     const value = now[name]
@@ -91,10 +91,14 @@ type LinePageDetails = {
   editions: SalaryLineTable[]
 }
 
-function linePage(line: LoadedLine, {increase, unit, orders, editions}: LinePageDetails, {ability, t}: PageReader) {
+function linePage(
+  line: LoadedLine,
+  {increase, unit, orders, editions}: LinePageDetails,
+  {ability, t}: PageViewerContext,
+) {
   const {round, id} = line
   const title = fullName(line)
-  const recorded = parseLineRecords(line)
+  const recorded = parseRecordedLineFacts(line)
   const canEdit = can(ability, 'edit', 'SalaryLine', line)
   const order = orders.find((each) => each.id === line.orderId)
   const others = editions.filter((each) => each.id !== id && can(ability, 'read', 'SalaryLine', each))
@@ -143,7 +147,7 @@ function linePage(line: LoadedLine, {increase, unit, orders, editions}: LinePage
     conditions: line.verdict === 'elsewhere' ? [] : describeConditions(line, t),
     answer: canEdit && isOpen ? `${salaryLinePath(id)}/answers` : null,
     letter:
-      line.state === 'ordered' && isOrderedByProvince(line) && can(ability, 'read', 'SalaryLine', line)
+      line.state === 'ordered' && belongsInProvincialSalaryOrder(line) && can(ability, 'read', 'SalaryLine', line)
         ? `${salaryLinePath(id)}/print`
         : null,
     more: [
@@ -157,7 +161,9 @@ function linePage(line: LoadedLine, {increase, unit, orders, editions}: LinePage
         ? {label: t('order.one'), href: orderPath(order.id), icon: 'printer'}
         : [],
       canEdit ? {label: t('salaryLine.file'), href: officialPath(line.officialId), icon: 'people'} : [],
-      round.publishedOn ? {label: t('salaryRound.publication'), href: publicationPath(round.id), icon: 'printer'} : [],
+      round.publishedOn
+        ? {label: t('salaryRound.publication'), href: roundPublicationPrintPath(round.id), icon: 'printer'}
+        : [],
     ].flat(),
   }
 }
@@ -167,7 +173,7 @@ const lineRoute = salaryLinePath(':id')
 /** Loads the salary line named in the URL. Only the line's official and users who may read its round have access. */
 async function loadLine(ctx: Ctx, {db}: Deps): Promise<LoadedLine> {
   const {ability} = ctx.state.caller
-  const line = await findNamedSalaryLine(db, String(ctx.params.id))
+  const line = await findSalaryLineWithNames(db, String(ctx.params.id))
   const round = line && (await roundById(db, line.roundId))
   const pool = line && (await listRoundPools(db, line.roundId)).find(({id}) => id === line.poolId)
   if (!line || !round || !pool) throw notFound()
@@ -204,13 +210,13 @@ export function salaryLineRoutes(router: Routes, deps: Deps): void {
     above: lineCrumbs,
   })
   const leftOut = async (line: LoadedLine, {state}: Ctx) =>
-    omittedAnswerFields(line, line.round, await hasCorrectableScore(deps.db, state.caller.ability, line))
+    getOmittedEligibilityFields(line, line.round, await hasCorrectableScore(deps.db, state.caller.ability, line))
   form('answer', {
     path: `${lineRoute}/answers`,
     load: (ctx: Ctx) => editableLine(ctx, deps, {orOwn: true}),
     requireOpen: ({round}) => assertSalaryRoundOpen(round),
     fields: {
-      ...answerFields,
+      ...salaryEligibilityFields,
       poolId: field.reference({blank: null}),
       remark: field.textarea(500, {optional: true, rows: 2, help: true}),
     },
@@ -237,7 +243,7 @@ export function salaryLineRoutes(router: Routes, deps: Deps): void {
       if (round.orderedOn === null) throw conflict('salaryLine.problem.notOrdered')
     },
     fields: {
-      ...answerFields,
+      ...salaryEligibilityFields,
       ownPercent: hundredthsField(hundredPercent, {help: true}),
       ...amendmentFields,
     },
@@ -249,7 +255,7 @@ export function salaryLineRoutes(router: Routes, deps: Deps): void {
     }),
     values: (line) => ({
       ...buildEligibilityFormValues(line),
-      ownPercent: line.ownPercent === null ? '' : hundredthsText(line.ownPercent),
+      ownPercent: line.ownPercent === null ? '' : formatHundredthsAsDecimal(line.ownPercent),
     }),
     run: (tx, line, {ownPercent, remark, funding, ...input}) =>
       amendSalaryLine(tx, deps, line, {answers: pickLineAnswers(input), ownPercent, remark, funding}),

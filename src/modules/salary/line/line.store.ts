@@ -10,7 +10,7 @@ import {
   type Writer,
 } from '#core'
 import {fullName} from '#thai'
-import {hundredthsText} from '../increase.ts'
+import {formatHundredthsAsDecimal} from '../increase.ts'
 import {salaryLinePath} from '../round/round.ts'
 import type {EligibilityVerdict, SalaryLineTable} from '../tables.ts'
 
@@ -21,7 +21,9 @@ export const selectLinesWithNames = (db: Reader) =>
     .selectAll('salaryLine')
     .select(['official.title', 'official.firstName', 'official.surname', 'official.nationalIdSealed'])
 
-export type NamedSalaryLine = Awaited<ReturnType<ReturnType<typeof selectLinesWithNames>['executeTakeFirstOrThrow']>>
+export type SalaryLineWithNames = Awaited<
+  ReturnType<ReturnType<typeof selectLinesWithNames>['executeTakeFirstOrThrow']>
+>
 
 export const salaryLines = entity('salaryLine', {
   subject: 'SalaryLine',
@@ -35,7 +37,7 @@ export const salaryLines = entity('salaryLine', {
       ]),
     ),
   page: {label: 'salaryLine.one', messages: 'salaryLine', href: salaryLinePath},
-  say: {ownPercent: hundredthsText},
+  say: {ownPercent: formatHundredthsAsDecimal},
   unlogged: [
     ...(['roundId', 'poolId', 'officialId', 'edition', 'state', 'recorded', 'reasons', 'payroll', 'salary'] as const),
     ...(['positionType', 'grade', 'base', 'ceiling', 'retires', 'percent', 'calculated', 'raised'] as const),
@@ -43,13 +45,13 @@ export const salaryLines = entity('salaryLine', {
   ],
 })
 
-export const findNamedSalaryLine = (db: Reader, id: string) =>
+export const findSalaryLineWithNames = (db: Reader, id: string) =>
   selectLinesWithNames(db).where('salaryLine.id', '=', id).executeTakeFirst()
 
 const activeStates = ['open', 'drafted', 'ordered'] as const
 
 /** Lists a round's lines by pool and name, excluding replaced and dropped lines. */
-export const linesOfRound = (db: Reader, roundId: string): Promise<NamedSalaryLine[]> =>
+export const linesOfRound = (db: Reader, roundId: string): Promise<SalaryLineWithNames[]> =>
   selectLinesWithNames(db)
     .innerJoin('salaryPool', 'salaryPool.id', 'salaryLine.poolId')
     .where('salaryLine.roundId', '=', roundId)
@@ -64,17 +66,17 @@ export async function listSalaryLinesOfOfficials(
   db: Reader,
   roundId: string,
   officialIds: string[],
-): Promise<NamedSalaryLine[]> {
+): Promise<SalaryLineWithNames[]> {
   const ofRound = selectLinesWithNames(db)
     .where('salaryLine.roundId', '=', roundId)
     .where('salaryLine.state', 'in', activeStates)
-  const rows: NamedSalaryLine[] = await readInBatches(new Set(officialIds), (batch) =>
+  const rows: SalaryLineWithNames[] = await readInBatches(new Set(officialIds), (batch) =>
     ofRound.where('salaryLine.officialId', 'in', batch),
   )
   return rows.sort((one, other) => one.edition - other.edition)
 }
 
-export const linesInOrders = (db: Reader, orderIds: string[]) =>
+export const listSalaryLinesInOrders = (db: Reader, orderIds: string[]) =>
   db.selectFrom('salaryLine').selectAll().where('orderId', 'in', orderIds).execute()
 
 /** Returns the results of an issued order that no amendment has replaced, in the order of their names. */
@@ -91,7 +93,7 @@ export const currentLinesOfOrder = (db: Reader, orderId: string) =>
  * Loads the lines of a round or pool with only the columns needed to calculate increases, because a whole pool is
  * recalculated for each percentage that is typed.
  */
-export const loadLineFigures = (db: Reader, column: 'roundId' | 'poolId', id: string) =>
+export const loadSalaryLineFigures = (db: Reader, column: 'roundId' | 'poolId', id: string) =>
   db
     .selectFrom('salaryLine')
     .select(['id', 'poolId', 'officialId', 'edition', 'verdict', 'payroll', 'salary', 'positionType', 'grade'])
@@ -100,7 +102,7 @@ export const loadLineFigures = (db: Reader, column: 'roundId' | 'poolId', id: st
     .where('state', 'in', activeStates)
     .execute()
 
-export type LineFigures = Awaited<ReturnType<typeof loadLineFigures>>[number]
+export type LineFigures = Awaited<ReturnType<typeof loadSalaryLineFigures>>[number]
 
 export type LinesQuery = {text: string; verdict: EligibilityVerdict | null; offset: number; limit: number}
 
@@ -108,7 +110,7 @@ export type LinesQuery = {text: string; verdict: EligibilityVerdict | null; offs
  * Loads one page of a pool's lines. The IDs are paged first, because sorting a large pool's full rows takes as long as
  * calculating all its increases.
  */
-export async function linesOfPool(db: Reader, poolId: string, {text, verdict, offset, limit}: LinesQuery) {
+export async function listSalaryPoolLines(db: Reader, poolId: string, {text, verdict, offset, limit}: LinesQuery) {
   const page = await db
     .selectFrom('salaryLine')
     .innerJoin('official', 'official.id', 'salaryLine.officialId')
@@ -132,7 +134,7 @@ export async function linesOfPool(db: Reader, poolId: string, {text, verdict, of
 /**
  * Counts the officials in a salary round whose eligibility is undecided, grouped by the information that is missing.
  */
-export const countUnansweredByReasons = (db: Reader, roundId: string) =>
+export const countUndecidedEligibilityByReason = (db: Reader, roundId: string) =>
   db
     .selectFrom('salaryLine')
     .select(({fn}) => ['reasons', fn.countAll<number>().as('count')])
@@ -183,7 +185,7 @@ export async function countUnsentLetters(db: Reader, roundId: string): Promise<n
 }
 
 /** Lists the letter of every result that was issued, with the date of its order. Earlier editions come first. */
-export const issuedLetters = (db: Reader, roundId: string) =>
+export const listIssuedSalaryLetters = (db: Reader, roundId: string) =>
   db
     .selectFrom('salaryLine as line')
     .innerJoin('personnelOrder', 'personnelOrder.id', 'line.orderId')
@@ -193,7 +195,7 @@ export const issuedLetters = (db: Reader, roundId: string) =>
     .orderBy('line.edition')
     .execute()
 
-export type IssuedLetter = Awaited<ReturnType<typeof issuedLetters>>[number]
+export type IssuedLetter = Awaited<ReturnType<typeof listIssuedSalaryLetters>>[number]
 
 /** Returns the distinct dates of the letters' orders, earliest first. */
 export const distinctOrderDates = (letters: readonly IssuedLetter[]): string[] =>

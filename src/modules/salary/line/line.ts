@@ -4,7 +4,7 @@
 import type {Evaluation, Facts} from '#core/rules'
 import {readJson} from '#lib'
 import type {HalfYearLeave} from '#modules/personnel'
-import {type Band, isEmployeeRound, parseRoundGrades, salaryRoundDates} from '../round/round.ts'
+import {type GradeScoreBand, isEmployeeRound, parseRoundGrades, salaryRoundDates} from '../round/round.ts'
 import {findSalaryBase, type SalaryBases} from '../table/salary-table.ts'
 import type {EligibilityVerdict, SalaryLineTable, SalaryRoundTable} from '../tables.ts'
 
@@ -53,21 +53,23 @@ export type RecordedLineFacts = EligibilityFacts & {
  * HR's answers for facts that the records lack. For a government employee (พนักงานราชการ), `firstScore` is the score of
  * the first half-year and `score` that of the second.
  */
-export type SalaryLineAnswers = Partial<EligibilityFacts & {firstScore: number | null}>
+export type HrEnteredEligibilityFacts = Partial<EligibilityFacts & {firstScore: number | null}>
 
 type StoredFacts = Pick<SalaryLineTable, 'recorded' | 'answers'>
 
-export const parseLineRecords = ({recorded}: StoredFacts): RecordedLineFacts => readJson<RecordedLineFacts>(recorded)
-export const parseLineAnswers = ({answers}: StoredFacts): SalaryLineAnswers => readJson<SalaryLineAnswers>(answers)
+export const parseRecordedLineFacts = ({recorded}: StoredFacts): RecordedLineFacts =>
+  readJson<RecordedLineFacts>(recorded)
+export const parseLineAnswers = ({answers}: StoredFacts): HrEnteredEligibilityFacts =>
+  readJson<HrEnteredEligibilityFacts>(answers)
 export const parseLineReasons = ({reasons}: Pick<SalaryLineTable, 'reasons'>): string[] => readJson(reasons)
 
-const findGrade = (score: number | null, bands: readonly Band[]) =>
+const findGrade = (score: number | null, bands: readonly GradeScoreBand[]) =>
   score === null ? null : (bands.find(({from}) => score >= from)?.grade ?? null)
 
-const halfYearScores = ({firstScore = null, score = null}: SalaryLineAnswers) =>
+const halfYearScores = ({firstScore = null, score = null}: HrEnteredEligibilityFacts) =>
   [firstScore, score].filter((each) => each !== null)
 
-export function meanScore(answers: SalaryLineAnswers): number | null {
+export function meanScore(answers: HrEnteredEligibilityFacts): number | null {
   const halves = halfYearScores(answers)
   return halves.length === 0 ? null : Math.floor(halves.reduce((sum, each) => sum + each) / halves.length)
 }
@@ -76,10 +78,10 @@ export function meanScore(answers: SalaryLineAnswers): number | null {
  * Lists the leave and absence figures for which HR's answer exceeds the record. One late leave form, or a statement
  * that the record is complete, must not silently replace HR's higher figure.
  */
-export const listAnswersAboveRecord = (
+export const listAbsenceAnswersExceedingRecords = (
   recorded: RecordedLineFacts,
-  answers: SalaryLineAnswers,
-): (keyof SalaryLineAnswers)[] =>
+  answers: HrEnteredEligibilityFacts,
+): (keyof HrEnteredEligibilityFacts)[] =>
   (['leaveDays', 'leaveTimes', 'lateTimes', 'unexcusedAbsenceDays'] as const).filter(
     (name) => (answers[name] ?? 0) > (recorded[name] ?? Infinity),
   )
@@ -93,7 +95,7 @@ export function mergeSalaryEligibilityData(
   line: StoredFacts,
   round: SalaryRoundTable,
 ): RecordedLineFacts & {halfYearsScored: number | null} {
-  const recorded = parseLineRecords(line)
+  const recorded = parseRecordedLineFacts(line)
   const answers = parseLineAnswers(line)
   const known = <Name extends keyof EligibilityFacts>(name: Name) => recorded[name] ?? answers[name] ?? null
   const score = recorded.score ?? meanScore(answers)
@@ -213,7 +215,7 @@ function decideVerdict(
   const gaps = [...(now.isHere ? [] : ['isHere']), ...(now.salary === null || now.payroll === null ? ['salary'] : [])]
   if (gaps.length === 0 && now.ends === 'left') return ['left', []]
   if (now.leaveContradictions) return ['unanswered', [...gaps, 'leaveDiffers']]
-  if (listAnswersAboveRecord(now, parseLineAnswers(line)).length > 0) gaps.push('leaveAnswered')
+  if (listAbsenceAnswersExceedingRecords(now, parseLineAnswers(line)).length > 0) gaps.push('leaveAnswered')
   const {failed, missing} = evaluateConditions(now, judging)
   if (failed.length > 0) return gaps.length > 0 ? ['unanswered', gaps] : ['not-eligible', failed]
   if (now.laterLeave && evaluateConditions(withLaterLeave(now), judging).failed.length > 0) gaps.push('leaveLater')

@@ -6,8 +6,8 @@ import {
   atWorkStatus,
   getGovernorAuthority,
   type HalfYearLeave,
-  isGroup,
-  leftService,
+  isSubunitWithinOffice,
+  leftServiceStatus,
   loadHalfYearLeave,
   mapUnitsToDepartments,
   servingElsewhereStatus,
@@ -40,7 +40,7 @@ function monthsIn({from, to}: Period): number {
  * Returns the months of a period spent in each status. `statuses` must be in date order; `atFirst` is the status before
  * the first of them.
  */
-export function monthsByStatus(statuses: readonly Status[], atFirst: string, period: Period): Map<string, number> {
+export function countMonthsByStatus(statuses: readonly Status[], atFirst: string, period: Period): Map<string, number> {
   const months = new Map<string, number>()
   const all = [{validFrom: null, status: atFirst}, ...statuses]
   for (const [at, {validFrom, status}] of all.entries()) {
@@ -59,7 +59,7 @@ type Person = SalaryRegister['people'][number]
 const isInService = ({id, enteredOn, retiresOn}: Person, {statuses}: SalaryRegister, day: Day) =>
   enteredOn <= day &&
   (retiresOn === null || retiresOn > day) &&
-  findRowValidOn(statuses.get(id), day)?.status !== leftService
+  findRowValidOn(statuses.get(id), day)?.status !== leftServiceStatus
 
 /**
  * Returns an official's posting, department, administration and paying office on a date. An entry in the personnel file
@@ -121,7 +121,8 @@ export async function readRoundRecords(
   // office.
   const names = new Map<string | undefined, string>()
   for (const {unitId, department} of people) if (department) names.getOrInsert(departments.get(unitId), department)
-  for (const unit of register.units) if (!isGroup(unit)) names.getOrInsert(departments.get(unit.id), unit.name)
+  for (const unit of register.units)
+    if (!isSubunitWithinOffice(unit)) names.getOrInsert(departments.get(unit.id), unit.name)
   return {
     elsewhere,
     people: people.map((person) => {
@@ -178,7 +179,7 @@ function calculateServiceFacts(
 ) {
   const {id, enteredOn, absentSince, absenceExcused} = person
   const {from, to} = salaryRoundDates(round)
-  const months = monthsByStatus(register.statuses.get(id) ?? [], atWorkStatus, {
+  const months = countMonthsByStatus(register.statuses.get(id) ?? [], atWorkStatus, {
     from: enteredOn > from ? enteredOn : from,
     to,
   })
@@ -198,7 +199,7 @@ function calculateServiceFacts(
   const rounded = (value: number) => Math.max(0, Math.round(value * 100) / 100)
   return {
     monthsServed: isUndated ? null : rounded(sum(atWorkStatus, servingElsewhereStatus, 'ช่วยราชการ', 'ลาศึกษาต่อ') - away),
-    monthsSuspended: isUndated ? null : rounded(sum(suspendedStatus, leftService)),
+    monthsSuspended: isUndated ? null : rounded(sum(suspendedStatus, leftServiceStatus)),
     leaveDays: leave?.leaveDays ?? null,
     leaveTimes: leave?.leaveTimes ?? null,
     lateTimes: leave?.lateTimes ?? null,

@@ -21,27 +21,27 @@ import {
 } from '#services/imports'
 import type {Day} from '#thai'
 import {parseFields} from '#web'
-import {hundredthsText} from '../increase.ts'
+import {formatHundredthsAsDecimal} from '../increase.ts'
 import {loadEligibilityContext} from '../round/changes.ts'
 import {assertSalaryRoundOpen, lockOpenSalaryRound} from '../round/round.actions.ts'
 import {salaryRoundEntity} from '../round/round.store.ts'
 import {parseRoundGrades, roundPath, salaryRoundDates} from '../round/round.ts'
 import type {SalaryLineTable, SalaryRoundTable} from '../tables.ts'
 import {diffEligibilityAnswers} from './line.actions.ts'
-import {answerFields} from './line.fields.ts'
+import {salaryEligibilityFields} from './line.fields.ts'
 import {listRoundLineEditions, salaryLines, updateSalaryLines} from './line.store.ts'
 import {
   deriveLineColumns,
+  type HrEnteredEligibilityFacts,
   meanScore,
   mergeSalaryEligibilityData,
   parseLineAnswers,
-  parseLineRecords,
-  type SalaryLineAnswers,
+  parseRecordedLineFacts,
 } from './line.ts'
 import {buildSalaryScoreImportLayout} from './scores.ts'
 import {buildScoreOverwriteWarning, isCompleteScore} from './typed-score.actions.ts'
 
-const scoreFields = {firstScore: answerFields.firstScore, score: answerFields.score}
+const scoreFields = {firstScore: salaryEligibilityFields.firstScore, score: salaryEligibilityFields.score}
 
 export async function createSalaryScoreImportHandler(
   deps: Deps,
@@ -66,7 +66,7 @@ export async function createSalaryScoreImportHandler(
 }
 
 /** One imported row. `result` is the score to record in the appraisal round. */
-type Row = {line: SalaryLineTable; answers: SalaryLineAnswers; result?: number}
+type Row = {line: SalaryLineTable; answers: HrEnteredEligibilityFacts; result?: number}
 
 /**
  * Imports a table of scores. The uploader is usually in the table too, so that row is skipped for a colleague to enter,
@@ -144,7 +144,10 @@ function explainUnrecordedScore(
   if (other === score) return []
   if (other !== null)
     return [
-      {key: 'salaryRound.form.scores.unreleased', values: {score: hundredthsText(score), other: hundredthsText(other)}},
+      {
+        key: 'salaryRound.form.scores.unreleased',
+        values: {score: formatHundredthsAsDecimal(score), other: formatHundredthsAsDecimal(other)},
+      },
     ]
   if (appraisal.takes(who, score)) return [{key: 'salaryRound.form.scores.halfYear'}]
   return appraisal.exists ? [{key: 'salaryRound.form.scores.outside'}] : []
@@ -152,7 +155,7 @@ function explainUnrecordedScore(
 
 function checkRow(
   line: SalaryLineTable,
-  scores: SalaryLineAnswers,
+  scores: HrEnteredEligibilityFacts,
   released: number | null,
   isResult: boolean,
 ): RowCheckResult<Row> {
@@ -161,11 +164,13 @@ function checkRow(
   if (released !== null && (score ?? released) === released) return {known: true, data: {line, answers}}
   const before = released ?? meanScore(answers)
   const replaces = before !== null &&
-    before !== score && {noted: {key: 'salaryRound.form.scores.replaces', values: {score: hundredthsText(before)}}}
+    before !== score && {
+      noted: {key: 'salaryRound.form.scores.replaces', values: {score: formatHundredthsAsDecimal(before)}},
+    }
   if (isResult && score !== null)
     return {...replaces, data: {line, answers: {...answers, firstScore: null, score: null}, result: score}}
   if (released !== null)
-    throw invalidField('score', 'salaryRound.problem.otherScore', {score: hundredthsText(released)})
+    throw invalidField('score', 'salaryRound.problem.otherScore', {score: formatHundredthsAsDecimal(released)})
   const known = Object.keys(diffEligibilityAnswers(answers, scores).after).length === 0
   return {...replaces, known, data: {line, answers: {...answers, ...scores}}}
 }
@@ -179,7 +184,7 @@ type ReleasedScores = Awaited<ReturnType<typeof loadScoresForSalaryIncrease>>
 async function updateLines(tx: Tx, deps: Deps, round: SalaryRoundTable, rows: Row[], released: ReleasedScores) {
   const judging = await loadEligibilityContext(deps, tx.db, round)
   const changed = rows.flatMap(({line, answers}) => {
-    const was = parseLineRecords(line)
+    const was = parseRecordedLineFacts(line)
     const {score = null, grade = null} = released.get(line.officialId) ?? {}
     const change = diffEligibilityAnswers(
       {...parseLineAnswers(line), ...(was.score !== null && {score: was.score})},

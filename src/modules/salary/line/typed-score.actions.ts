@@ -7,27 +7,27 @@ import {
   loadScoresForSalaryIncrease,
   prepareRoundsForScoreImport,
 } from '#modules/performance'
-import {hundredthsText} from '../increase.ts'
+import {formatHundredthsAsDecimal} from '../increase.ts'
 import {isEmployeeRound, salaryRoundDates} from '../round/round.ts'
 import type {SalaryLineTable, SalaryRoundTable} from '../tables.ts'
-import {meanScore, parseLineAnswers, parseLineRecords, type SalaryLineAnswers} from './line.ts'
+import {type HrEnteredEligibilityFacts, meanScore, parseLineAnswers, parseRecordedLineFacts} from './line.ts'
 
 const appraisalIdsOf = async (db: Reader, round: SalaryRoundTable) =>
   (await loadAppraisalRoundsEndingOn(db, round.unitId, round.staffKind, salaryRoundDates(round).to)).ids
 
 /** Whether the answers contain a complete score. A government employee needs the scores of both half-years. */
 export const isCompleteScore = (
-  {firstScore = null, score = null}: SalaryLineAnswers,
+  {firstScore = null, score = null}: HrEnteredEligibilityFacts,
   round: SalaryRoundTable,
 ): boolean => score !== null && (firstScore !== null || !isEmployeeRound(round))
 
 /** Returns the typed score, unless it only repeats the answers that the line already has. */
-function newScore(line: SalaryLineTable, typed: SalaryLineAnswers): number | null {
+function newScore(line: SalaryLineTable, typed: HrEnteredEligibilityFacts): number | null {
   const stored = parseLineAnswers(line)
   const isRepeated = (['firstScore', 'score'] as const).every(
     (name) => (stored[name] ?? null) === (typed[name] ?? null),
   )
-  return isRepeated && parseLineRecords(line).score === null ? null : meanScore(typed)
+  return isRepeated && parseRecordedLineFacts(line).score === null ? null : meanScore(typed)
 }
 
 type LineInRound = SalaryLineTable & {round: SalaryRoundTable}
@@ -49,7 +49,7 @@ export async function listScoreOverwriteConfirmations(
   db: Reader,
   ability: Ability,
   line: LineInRound,
-  typed: SalaryLineAnswers,
+  typed: HrEnteredEligibilityFacts,
 ): Promise<Message[]> {
   const score = newScore(line, typed)
   const onForm = score === null ? null : await scoreToReplace(db, ability, line)
@@ -59,7 +59,7 @@ export async function listScoreOverwriteConfirmations(
 
 export const buildScoreOverwriteWarning = (onForm: number, score: number): Message => ({
   key: 'salaryRound.form.scores.replacesForm',
-  values: {other: hundredthsText(onForm), score: hundredthsText(score)},
+  values: {other: formatHundredthsAsDecimal(onForm), score: formatHundredthsAsDecimal(score)},
 })
 
 /**
@@ -68,7 +68,12 @@ export const buildScoreOverwriteWarning = (onForm: number, score: number): Messa
  * @returns the new values of the salary line's `answers` and `recorded` columns
  * @throws Refusal invalid: the appraisal has a different result, which the user has not seen or cannot replace
  */
-export async function recordTypedScore(tx: Tx, deps: Deps, line: LineInRound, typed: SalaryLineAnswers) {
+export async function saveManuallyEnteredScore(
+  tx: Tx,
+  deps: Deps,
+  line: LineInRound,
+  typed: HrEnteredEligibilityFacts,
+) {
   const {round, officialId} = line
   const unchanged = {answers: JSON.stringify(typed), recorded: line.recorded}
   const score = newScore(line, typed)
@@ -79,13 +84,13 @@ export async function recordTypedScore(tx: Tx, deps: Deps, line: LineInRound, ty
   const before = (await result())?.score ?? null
   if (before !== score) {
     const isTaken = isCompleteScore(typed, round) && appraisal.takes(officialId, score)
-    if (before !== null && (!isTaken || before !== parseLineRecords(line).score))
-      throw invalidField('score', 'salaryLine.problem.otherScore', {score: hundredthsText(before)})
+    if (before !== null && (!isTaken || before !== parseRecordedLineFacts(line).score))
+      throw invalidField('score', 'salaryLine.problem.otherScore', {score: formatHundredthsAsDecimal(before)})
     if (!isTaken) return unchanged
     await appraisal.record([{officialId, score}], null)
   }
   return {
     answers: JSON.stringify({...typed, firstScore: null, score: null}),
-    recorded: JSON.stringify({...parseLineRecords(line), score, grade: (await result())?.grade ?? null}),
+    recorded: JSON.stringify({...parseRecordedLineFacts(line), score, grade: (await result())?.grade ?? null}),
   }
 }

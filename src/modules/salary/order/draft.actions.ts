@@ -8,10 +8,10 @@ import {
   loadUnitDirectoryOnDate,
 } from '#modules/personnel'
 import {formatDay, fullName} from '#thai'
-import {parseLineRecords} from '../line/line.ts'
+import {parseRecordedLineFacts} from '../line/line.ts'
 import {isEmployeeRound} from '../round/round.ts'
 import type {SalaryPoolTable, SalaryRoundTable} from '../tables.ts'
-import {figuresOfResult, increaseEffectiveDate, type SalaryResult} from './order.ts'
+import {buildIncreaseFiguresFromResult, increaseEffectiveDate, type SalaryResult} from './order.ts'
 
 const t = translator('th')
 
@@ -53,9 +53,9 @@ export async function createSalaryOrderDrafter(tx: Tx, round: SalaryRoundTable) 
     const what = t(`salaryRound.order.${purpose}`, {day: formatDay(effectiveOn, 'th', 'long')})
     const lines = [...Map.groupBy(results, agencyOf).values()].flat().map((result) => ({
       officialId: result.line.officialId,
-      eve: parseLineRecords(result.line),
+      eve: parseRecordedLineFacts(result.line),
       figures: {
-        ...figuresOfResult(round, isSpecial ? {...result, steps: [], nextOn: null} : result),
+        ...buildIncreaseFiguresFromResult(round, isSpecial ? {...result, steps: [], nextOn: null} : result),
         agency: agencyOf(result),
         ...result.more,
       },

@@ -8,7 +8,7 @@ import {
   formatOrderNumber,
   type MonthAmount,
   type OrderTable,
-  parseIncreaseTerms,
+  parseSalaryIncreaseTerms,
   sumMonthlyAmounts,
 } from '#modules/personnel'
 import type {Day} from '#thai'
@@ -17,7 +17,7 @@ import type {SalaryRoundTable} from '../tables.ts'
 import {isSalaryOrderIssued} from './order.ts'
 import {listSalaryOrderEntries, loadPayRows, loadPayrollStatus} from './pay.store.ts'
 import {arrearsCutoffDate, createPayChangeLookup, prorateByMonth} from './pay-plan.ts'
-import {type PayerUpdate, parseSentOrderIds} from './payer-updates.ts'
+import {type OrderUpdateForPayroll, parseSentOrderIds} from './payer-updates.ts'
 
 const t = translator('th')
 
@@ -56,7 +56,7 @@ type IssuedLine = IssuedSalaryResult['lines'][number]
 
 function lastDayOwed(order: OrderTable): Day {
   const dated = arrearsCutoffDate(order.orderedOn ?? order.effectiveOn)
-  const inAnnex = parseIncreaseTerms(order)?.arrearsUntil ?? ''
+  const inAnnex = parseSalaryIncreaseTerms(order)?.arrearsUntil ?? ''
   return inAnnex > dated ? inAnnex : dated
 }
 
@@ -89,7 +89,7 @@ export async function loadOrderArrears(db: Reader, round: SalaryRoundTable, offi
    * Returns the arrears and refunds that have not yet been reported to the paying office. If an order was reported and
    * later cancelled, the office keeps paying until it learns of the cancellation, so those payments must be refunded.
    */
-  function unsent(issued: IssuedSalaryResult, news: readonly PayerUpdate[]) {
+  function unsent(issued: IssuedSalaryResult, news: readonly OrderUpdateForPayroll[]) {
     const fresh = owed(issued).filter(({order}) => !sent.includes(order.id))
     const undone = issued.ever.flatMap((line) => {
       const paper = news.find(({order, paper}) => order === line.order && paper !== order)?.paper
@@ -119,7 +119,7 @@ export async function loadOrderArrears(db: Reader, round: SalaryRoundTable, offi
 
 type OrderArrears = {order: OrderTable; months: MonthAmount[]; arrearsBefore: MonthAmount[]}
 
-export function arrearsTexts({order, months, arrearsBefore}: OrderArrears): string[] {
+export function buildArrearsParagraphs({order, months, arrearsBefore}: OrderArrears): string[] {
   const values = {
     number: formatOrderNumber(order) ?? '',
     total: formatArrears(sumMonthlyAmounts(months)),

@@ -4,7 +4,7 @@
 import {type Deps, translator} from '#core'
 import type {ExportCellValue} from '#lib/sheets'
 import {formatOrderNumber, formatPositionLevel, sumMonthlyAmounts, tryDecryptNationalId} from '#modules/personnel'
-import type {Sheet} from '#services/lists'
+import type {SpreadsheetExport} from '#services/lists'
 import {addDays, fullName} from '#thai'
 import type {Increase} from '../increase.ts'
 import {loadSalaryLaw} from '../law.ts'
@@ -14,10 +14,10 @@ import {increaseAtPercent, increaseOfLine, parsePoolTerms} from '../pool/pool.ts
 import {listRoundPools, ordersOfRound} from '../round/round.store.ts'
 import {roundName, salaryRoundDates} from '../round/round.ts'
 import type {SalaryPoolTable, SalaryRoundTable} from '../tables.ts'
-import {arrearsTexts, loadIssuedSalaryLookup, loadOrderArrears} from './issued.ts'
-import {formatLineRemark, isOrderedByProvince} from './order.ts'
+import {buildArrearsParagraphs, loadIssuedSalaryLookup, loadOrderArrears} from './issued.ts'
+import {belongsInProvincialSalaryOrder, formatLineRemark} from './order.ts'
 import {findNextSalary} from './pay-plan.ts'
-import {listPayerUpdates, parseSentOrderIds} from './payer-updates.ts'
+import {listOrderUpdatesForPayroll, parseSentOrderIds} from './payer-updates.ts'
 
 /** The workbooks are in Thai for every user, because other offices and programs read them. */
 const t = translator('th')
@@ -44,14 +44,14 @@ async function loadExportRows(deps: Deps, round: SalaryRoundTable, poolId: strin
   const shown = all.filter((line) =>
     isOut
       ? line.state === 'ordered' || (forPayer && issuedTo(line.officialId).ever.length > 0)
-      : isOrderedByProvince(line),
+      : belongsInProvincialSalaryOrder(line),
   )
   const {unsent, exitOf, rows} = await loadOrderArrears(
     deps.db,
     round,
     shown.map(({officialId}) => officialId),
   )
-  const news = await listPayerUpdates(deps.db, [...orders.values()])
+  const news = await listOrderUpdatesForPayroll(deps.db, [...orders.values()])
   const sentIds = new Set(parseSentOrderIds(round))
   return shown.map((line) => {
     const pool = pools.get(line.poolId)
@@ -68,7 +68,7 @@ async function loadExportRows(deps: Deps, round: SalaryRoundTable, poolId: strin
     const ends = next?.validFrom && t('salaryLine.later.ends', {day: addDays(next.validFrom, -1)})
     // Arrears are calculated only until an official transfers or leaves. If the increase was already reported to the
     // paying office, that office may still be paying it, so a warning tells it to stop.
-    const isWithdrawn = forPayer && exit && !isOrderedByProvince(line) && amounts.length > 0
+    const isWithdrawn = forPayer && exit && !belongsInProvincialSalaryOrder(line) && amounts.length > 0
     const sent = isWithdrawn ? issued.lines.findLast((each) => each.raised > 0 && sentIds.has(each.orderId)) : undefined
     const warnings = [
       sent && t('salaryLine.stopPaying', {amount: sent.raised, number: formatOrderNumber(sent.order) ?? ''}),
@@ -141,7 +141,7 @@ const buildColumns = ({keys}: Deps) =>
       decimal(sumMonthlyAmounts(unsent.flatMap(({isAmendment, months}) => (isAmendment ? [] : months)))),
     arrears: ({unsent}) =>
       decimal(sumMonthlyAmounts(unsent.flatMap(({isAmendment, months}) => (isAmendment ? months : [])))),
-    arrearsByMonth: ({unsent}) => unsent.flatMap(arrearsTexts).join(' ') || null,
+    arrearsByMonth: ({unsent}) => unsent.flatMap(buildArrearsParagraphs).join(' ') || null,
   }) satisfies Record<string, (row: Row) => ExportCellValue>
 
 type Column = keyof ReturnType<typeof buildColumns>
@@ -169,7 +169,7 @@ export async function buildSalaryExportSheet(
   list: 'dpis' | 'payer',
   pool?: SalaryPoolTable,
   everybody = false,
-): Promise<Sheet> {
+): Promise<SpreadsheetExport> {
   const columns = buildColumns(deps)
   const names: Column[] =
     list === 'payer'

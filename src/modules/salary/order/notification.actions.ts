@@ -3,14 +3,14 @@
 
 import type {Deps, Tx} from '#core'
 import {conflict, invalidField} from '#lib'
-import {archiveIssuedDocument, attachSignedOriginal, type OriginalInput} from '#services/documents'
+import {archiveIssuedDocument, attachSignedOriginal, type SignedOriginalScanInput} from '#services/documents'
 import type {Day} from '#thai'
-import {issuedLetters, listRoundLineEditions, updateSalaryLines} from '../line/line.store.ts'
+import {listIssuedSalaryLetters, listRoundLineEditions, updateSalaryLines} from '../line/line.store.ts'
 import {assertDateUpToToday} from '../round/round.actions.ts'
 import {ordersOfRound, salaryRoundEntity} from '../round/round.store.ts'
 import {salaryRoundDates} from '../round/round.ts'
 import type {SalaryRoundTable} from '../tables.ts'
-import {listPayerUpdates, parseSentOrderIds} from './payer-updates.ts'
+import {listOrderUpdatesForPayroll, parseSentOrderIds} from './payer-updates.ts'
 import {salaryPublication} from './publication.paper.ts'
 
 /**
@@ -34,7 +34,7 @@ export async function publishRates(
   deps: Deps,
   id: string,
   publishedOn: Day,
-  original: OriginalInput = {},
+  original: SignedOriginalScanInput = {},
 ): Promise<void> {
   const round = await lockOrderedRound(tx, id, 'publishedOn', publishedOn)
   await salaryRoundEntity.change(tx, round, {publishedOn}, 'published')
@@ -55,7 +55,7 @@ export async function recordSalaryLettersSent(
   ordersOf: Day | null = null,
 ): Promise<void> {
   const round = await lockOrderedRound(tx, id, 'letterSentOn', letterSentOn)
-  const orderDates = new Map((await issuedLetters(tx.db, id)).map((letter) => [letter.id, letter.orderedOn]))
+  const orderDates = new Map((await listIssuedSalaryLetters(tx.db, id)).map((letter) => [letter.id, letter.orderedOn]))
   const all = await listRoundLineEditions(tx.db, id)
   const ordered = all.filter((line) => (ordersOf ? orderDates.get(line.id) === ordersOf : line.state === 'ordered'))
   if (ordersOf && ordered.length === 0) throw invalidField('ordersOf', 'form.choiceUnknown')
@@ -88,7 +88,7 @@ export const assertPayerListAvailable = (round: SalaryRoundTable): Day =>
 export async function recordSentToPayer(tx: Tx, id: string, sentToPayerOn: Day): Promise<void> {
   const round = await salaryRoundEntity.lockForUpdate(tx, id, 'edit', null)
   assertDateUpToToday(tx, 'sentToPayerOn', sentToPayerOn, assertPayerListAvailable(round))
-  const news = await listPayerUpdates(tx.db, await ordersOfRound(tx.db, id))
+  const news = await listOrderUpdatesForPayroll(tx.db, await ordersOfRound(tx.db, id))
   const sent = news.flatMap(({paper}) => ((paper.orderedOn ?? '') <= sentToPayerOn ? paper.id : []))
   await salaryRoundEntity.change(tx, round, {sentToPayerOn})
   if (sent.length === news.length) return

@@ -1,13 +1,13 @@
 // One form for the steps after the orders are issued: publication, letters and the payer's list. It shows only the open
 // steps, and each may be left for later.
 import type {Deps} from '#core'
-import {loadAppraisalRoundsEndingOn, publishHonours} from '#modules/performance'
+import {loadAppraisalRoundsEndingOn, publishTopRatedOfficials} from '#modules/performance'
 import {buildDraftLinksNotice, originalFields} from '#services/documents'
 import {type Ctx, field, formGroup, loadById, type Routes} from '#web'
 import {buildFieldError} from '#web/fields'
 import {countUnsentLetters} from '../line/line.store.ts'
 import {salaryRoundEntity} from '../round/round.store.ts'
-import {publicationPath, roundCrumbs, roundPath, salaryRoundDates} from '../round/round.ts'
+import {roundCrumbs, roundPath, roundPublicationPrintPath, salaryRoundDates} from '../round/round.ts'
 import type {SalaryRoundTable} from '../tables.ts'
 import {assertRoundOrdered, publishRates, recordSalaryLettersSent, recordSentToPayer} from './notification.actions.ts'
 import {salaryPublication} from './publication.paper.ts'
@@ -45,7 +45,7 @@ export function notificationRoutes(router: Routes, deps: Deps): void {
       ...(sentToPayerOn ? {sentToPayerOn: null} : {}),
     }),
     page: ({id, publishedOn}, t) => ({
-      callout: publishedOn ? null : buildDraftLinksNotice(t, salaryPublication.name, id, publicationPath(id)),
+      callout: publishedOn ? null : buildDraftLinksNotice(t, salaryPublication.name, id, roundPublicationPrintPath(id)),
     }),
     check: (input, {orderedOn}) => [
       ...(dateFields.every((name) => input[name] === null) ? [buildFieldError('', 'salaryRound.problem.noDate')] : []),
@@ -63,7 +63,7 @@ export function notificationRoutes(router: Routes, deps: Deps): void {
     async run(tx, {id, namesRoundId}, {publishedOn, number, letterSentOn, sentToPayerOn, ...original}) {
       if (publishedOn) await publishRates(tx, deps, id, publishedOn, original)
       if (publishedOn && number && namesRoundId)
-        await publishHonours(tx, deps, namesRoundId, {publishedOn, number, percents: [], version: 0})
+        await publishTopRatedOfficials(tx, deps, namesRoundId, {publishedOn, number, percents: [], version: 0})
       if (letterSentOn) await recordSalaryLettersSent(tx, id, letterSentOn)
       if (sentToPayerOn) await recordSentToPayer(tx, id, sentToPayerOn)
     },

@@ -14,11 +14,11 @@ import {type Ctx, field, formGroup, loadById, parseQueryParams, type Routes, tra
 import {buildFieldError} from '#web/fields'
 import {amendmentWarnings, buildSalaryLetters, editableSalaryLetters} from '../line/letter.paper.ts'
 import {amendmentFields} from '../line/line.fields.ts'
-import {distinctOrderDates, issuedLetters, linesOfRound} from '../line/line.store.ts'
+import {distinctOrderDates, linesOfRound, listIssuedSalaryLetters} from '../line/line.store.ts'
 import {hasChangedSinceScreening} from '../round/read-round.ts'
 import {assertSalaryRoundOpen, recordScreening} from '../round/round.actions.ts'
 import {listRoundPools, roundById, salaryRoundEntity} from '../round/round.store.ts'
-import {isEmployeeRound, publicationPath, roundCrumbs, roundPath} from '../round/round.ts'
+import {isEmployeeRound, roundCrumbs, roundPath, roundPublicationPrintPath} from '../round/round.ts'
 import type {SalaryRoundTable} from '../tables.ts'
 import {buildSalaryExportSheet} from './lists.ts'
 import {
@@ -81,7 +81,7 @@ export function salaryOrderRoutes(router: Routes, deps: Deps): void {
     requireOpen: assertRoundOrdered,
     fields: {publishedOn: field.actDay(), ...originalFields},
     page: ({id, publishedOn}, t) => ({
-      callout: publishedOn ? null : buildDraftLinksNotice(t, salaryPublication.name, id, publicationPath(id)),
+      callout: publishedOn ? null : buildDraftLinksNotice(t, salaryPublication.name, id, roundPublicationPrintPath(id)),
     }),
     values: ({publishedOn}) => ({publishedOn: publishedOn ?? today()}),
     run: (tx, {id}, {publishedOn, ...original}) => publishRates(tx, deps, id, publishedOn, original),
@@ -94,7 +94,7 @@ export function salaryOrderRoutes(router: Routes, deps: Deps): void {
       ordersOf: field.text(10, {kind: 'select', optional: true, blank: 'salaryRound.allOrders'}),
     },
     async widgets({id}, t) {
-      const days = distinctOrderDates(await issuedLetters(deps.db, id))
+      const days = distinctOrderDates(await listIssuedSalaryLetters(deps.db, id))
       const options = days.map((day) => ({value: day, label: t('salaryRound.ordersOfDay', {day})}))
       return {ordersOf: options.length > 1 ? {options} : null}
     },
@@ -121,7 +121,7 @@ export function salaryOrderRoutes(router: Routes, deps: Deps): void {
       )
     })
   router.get(`${roundRoute}/letters/print`, async (ctx) => printLetters(ctx, deps, await editable(ctx)))
-  router.get(publicationPath(':id'), (ctx) => printPublication(ctx, deps))
+  router.get(roundPublicationPrintPath(':id'), (ctx) => printPublication(ctx, deps))
 }
 
 async function printLetters(ctx: Ctx, deps: Deps, round: SalaryRoundTable): Promise<void> {

@@ -4,16 +4,16 @@ import {translator} from '#core'
 import type {IncreaseFigures} from '#modules/personnel'
 import {addDays, type Day} from '#thai'
 import type {Increase} from '../increase.ts'
-import type {NamedSalaryLine} from '../line/line.store.ts'
-import {mergeSalaryEligibilityData, parseLineReasons, parseLineRecords} from '../line/line.ts'
+import type {SalaryLineWithNames} from '../line/line.store.ts'
+import {mergeSalaryEligibilityData, parseLineReasons, parseRecordedLineFacts} from '../line/line.ts'
 import {salaryRoundDates} from '../round/round.ts'
 import type {SalaryLineTable, SalaryRoundTable} from '../tables.ts'
-import {isRetiringDay, type PayRow, type SalaryTimeline} from './pay-plan.ts'
+import {isAnnualRetirementDate, type PayRow, type SalaryTimeline} from './pay-plan.ts'
 
 /** Official papers are in Thai for every reader. */
 const t = translator('th')
 
-export type SalaryResult = SalaryTimeline & {line: NamedSalaryLine; increase: Increase; rows: readonly PayRow[]}
+export type SalaryResult = SalaryTimeline & {line: SalaryLineWithNames; increase: Increase; rows: readonly PayRow[]}
 
 /**
  * Returns the message key that explains why the province does not order an official's increase, or an empty list if it
@@ -22,7 +22,7 @@ export type SalaryResult = SalaryTimeline & {line: NamedSalaryLine; increase: In
 export function listExclusionReasonMessageKeys(line: SalaryLineTable): string[] {
   if (line.verdict === 'left') return ['salaryLine.leftBefore']
   if (line.verdict !== 'elsewhere') return []
-  return [parseLineRecords(line).servedElsewhere ? 'salaryLine.servedElsewhere' : 'salaryLine.verdict.elsewhere']
+  return [parseRecordedLineFacts(line).servedElsewhere ? 'salaryLine.servedElsewhere' : 'salaryLine.verdict.elsewhere']
 }
 
 export const formatLineRemark = (line: SalaryLineTable): string =>
@@ -47,14 +47,14 @@ export function describeEffectOnLaterSalaries({line, increase, steps}: SalaryRes
   })
 }
 
-export function figuresOfResult(round: SalaryRoundTable, result: SalaryResult): IncreaseFigures {
+export function buildIncreaseFiguresFromResult(round: SalaryRoundTable, result: SalaryResult): IncreaseFigures {
   const {line, increase, steps, nextOn} = result
   const salary = (line.salary ?? 0) + increase.raised
   const restated = steps
     .filter(({filed, paid, due}, at) => (at === 0 ? due !== salary : due !== filed || due !== paid))
     .map(({validFrom, due}) => ({validFrom, salary: due}))
   const none = line.verdict === 'eligible' && increase.percent === 0 && !line.remark && t('salaryLine.noPercent')
-  const ends = nextOn && !isRetiringDay(nextOn) && t('salaryLine.later.ends', {day: addDays(nextOn, -1)})
+  const ends = nextOn && !isAnnualRetirementDate(nextOn) && t('salaryLine.later.ends', {day: addDays(nextOn, -1)})
   return {
     ceiling: line.ceiling,
     base: line.base,
@@ -81,10 +81,10 @@ export function figuresOfResult(round: SalaryRoundTable, result: SalaryResult): 
 export const increaseEffectiveDate = (round: SalaryRoundTable, {retires}: SalaryLineTable): Day =>
   retires ? salaryRoundDates(round).to : round.effectiveOn
 
-export const screeningText = ({screenedOn, screening}: SalaryRoundTable): string =>
+export const formatSalaryScreeningOpinion = ({screenedOn, screening}: SalaryRoundTable): string =>
   t('salaryRound.paper.screened', {day: screenedOn ?? '', opinion: (screening ?? '').replace(/\s+/g, ' ')})
 
-export const isOrderedByProvince = ({verdict}: Pick<SalaryLineTable, 'verdict'>): boolean =>
+export const belongsInProvincialSalaryOrder = ({verdict}: Pick<SalaryLineTable, 'verdict'>): boolean =>
   verdict === 'eligible' || verdict === 'not-eligible'
 
 export const isSalaryOrderIssued = ({state}: {state: string}): boolean => state === 'in-force' || state === 'applied'

@@ -40,11 +40,11 @@ function repeatsEarlierSalary(row: PayRow, all: readonly PayRow[]): boolean {
 /**
  * Whether a date is 30 September. An increase on that date is for retiring officials, and is never paid out (SR-14).
  */
-export const isRetiringDay = (day: Day | null): boolean => day?.endsWith('-09-30') === true
+export const isAnnualRetirementDate = (day: Day | null): boolean => day?.endsWith('-09-30') === true
 
 /** Filters the salary rows to those that the paying office actually pays. */
 const paidRows = (all: readonly PayRow[]) =>
-  all.filter((row) => !repeatsEarlierSalary(row, all) && !(isIncrease(row) && isRetiringDay(row.validFrom)))
+  all.filter((row) => !repeatsEarlierSalary(row, all) && !(isIncrease(row) && isAnnualRetirementDate(row.validFrom)))
 
 const isValid = ({supersededAt}: PayRow) => supersededAt === null
 

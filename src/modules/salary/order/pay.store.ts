@@ -3,7 +3,7 @@ import {type Reader, readInBatches} from '#core'
 import type {Message} from '#lib'
 import {
   type IncreaseFigures,
-  leftService,
+  leftServiceStatus,
   parseIncreaseFigures,
   selectSalariesWithSourceOrder,
   suspendedStatus,
@@ -49,11 +49,11 @@ export async function loadPayrollStatus(db: Reader, ids: string[]) {
   const statuses = byOfficial(rows)
   function isPaid(officialId: string, day: Day): boolean {
     const {status, retiresOn = null} = findRowValidOn(statuses.get(officialId), day) ?? {}
-    return status !== leftService && status !== suspendedStatus && (retiresOn === null || day < retiresOn)
+    return status !== leftServiceStatus && status !== suspendedStatus && (retiresOn === null || day < retiresOn)
   }
   function exitOf(officialId: string): Message | null {
     const last = statuses.get(officialId)?.at(-1)
-    if (last?.status !== leftService || last.validFrom === null) return null
+    if (last?.status !== leftServiceStatus || last.validFrom === null) return null
     return {key: last.isElsewhere ? 'salaryLine.movedOn' : 'salaryLine.leftOn', values: {day: last.validFrom}}
   }
   return {isPaid, exitOf}
@@ -77,7 +77,7 @@ export async function listSalaryOrderEntries(db: Reader, orders: readonly {id: s
  */
 export type PlannedSalaries = Map<string, {validFrom: Day; salary: number; orderId?: string}[]>
 
-export async function salariesBeingAmended(db: Reader): Promise<PlannedSalaries> {
+export async function loadSalariesBeingAmended(db: Reader): Promise<PlannedSalaries> {
   const orders = await db
     .selectFrom('personnelOrder')
     .select(['id', 'effectiveOn'])

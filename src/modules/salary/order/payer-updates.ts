@@ -9,9 +9,12 @@ import {isSalaryOrderIssued} from './order.ts'
 /**
  * An issue or cancellation to report to the paying office. `paper` is the order itself, or the order that cancels it.
  */
-export type PayerUpdate = {order: OrderTable; paper: OrderTable}
+export type OrderUpdateForPayroll = {order: OrderTable; paper: OrderTable}
 
-export async function listPayerUpdates(db: Reader, orders: readonly OrderTable[]): Promise<PayerUpdate[]> {
+export async function listOrderUpdatesForPayroll(
+  db: Reader,
+  orders: readonly OrderTable[],
+): Promise<OrderUpdateForPayroll[]> {
   const cancelled = orders.filter(({state}) => state === 'cancelled')
   const papers = cancelled.length > 0 ? await listCancellingOrders(db, pluckIds(cancelled)) : []
   return [

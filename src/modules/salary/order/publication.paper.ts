@@ -11,12 +11,12 @@ import {
   unarchivedDocumentsQuery,
 } from '#services/documents'
 import {formatDay, fullName} from '#thai'
-import {hundredthsText} from '../increase.ts'
+import {formatHundredthsAsDecimal} from '../increase.ts'
 import {linesOfRound} from '../line/line.store.ts'
-import {parseLineRecords} from '../line/line.ts'
+import {parseRecordedLineFacts} from '../line/line.ts'
 import {parsePoolTerms} from '../pool/pool.ts'
 import {listRoundPools, roundById, salaryRoundEntity} from '../round/round.store.ts'
-import {isEmployeeRound, parseRoundGrades, publicationPath, salaryRoundDates} from '../round/round.ts'
+import {isEmployeeRound, parseRoundGrades, roundPublicationPrintPath, salaryRoundDates} from '../round/round.ts'
 import type {SalaryRoundTable} from '../tables.ts'
 
 /**
@@ -30,9 +30,10 @@ async function topNames(db: Reader, round: SalaryRoundTable) {
   return publishedGrades.flatMap((grade) =>
     ordered
       .filter(
-        (line) => line.grade === grade && parseLineRecords(line).score === null && !appraised.has(line.officialId),
+        (line) =>
+          line.grade === grade && parseRecordedLineFacts(line).score === null && !appraised.has(line.officialId),
       )
-      .map((line) => ({grade, name: fullName(line), post: parseLineRecords(line).positionTitle})),
+      .map((line) => ({grade, name: fullName(line), post: parseRecordedLineFacts(line).positionTitle})),
   )
 }
 
@@ -71,7 +72,7 @@ export const salaryPublication: DocumentTemplate = {
         type,
         percents: grades
           .map((grade) => rates[`${type} ${grade}`])
-          .map((it) => (it === undefined ? '-' : hundredthsText(it))),
+          .map((it) => (it === undefined ? '-' : formatHundredthsAsDecimal(it))),
       })),
     )
     const pay = isEmployeeRound(round) ? 'ค่าตอบแทนพนักงานราชการ' : 'เงินเดือนข้าราชการ'
@@ -109,7 +110,7 @@ export const salaryPublication: DocumentTemplate = {
   async requireAuthor(_, db, {ability}, id) {
     const {unitId, publishedOn} = await salaryRoundEntity.require(db, ability, id, 'edit')
     const record = {subject: 'SalaryRound', subjectId: id, unitId}
-    return {record, href: publicationPath(id), stage: publishedOn === null ? 'draft' : 'frozen'}
+    return {record, href: roundPublicationPrintPath(id), stage: publishedOn === null ? 'draft' : 'frozen'}
   },
   unkept: unarchivedDocumentsQuery('salary-percentages', 'salaryRound', 'publishedOn'),
 }

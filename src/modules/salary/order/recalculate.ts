@@ -4,10 +4,10 @@ import {readJson} from '#lib'
 import {addDays, type Day} from '#thai'
 import type {Increase} from '../increase.ts'
 import {loadSalaryLaw} from '../law.ts'
-import type {NamedSalaryLine} from '../line/line.store.ts'
-import {deriveLineColumns, parseLineRecords, type RecordedLineFacts} from '../line/line.ts'
+import type {SalaryLineWithNames} from '../line/line.store.ts'
+import {deriveLineColumns, parseRecordedLineFacts, type RecordedLineFacts} from '../line/line.ts'
 import {readRoundRecords} from '../line/read-records.ts'
-import {increaseAtPercent, orderedIncrease, parsePoolTerms, rateCellKey} from '../pool/pool.ts'
+import {increaseAtPercent, parsePoolTerms, rateCellKey, toIncreaseAmounts} from '../pool/pool.ts'
 import {loadEligibilityContext} from '../round/changes.ts'
 import {listRoundPools} from '../round/round.store.ts'
 import {salaryRoundDates} from '../round/round.ts'
@@ -18,14 +18,14 @@ import {
   buildSalaryTimeline,
   calculateEarlierArrears,
   findRowValidOn,
-  isRetiringDay,
+  isAnnualRetirementDate,
   prorateByMonth,
 } from './pay-plan.ts'
 
 /**
  * Adds to each result the official's salary history, and the salaries that are due in each period after the increase.
  */
-export async function addSalaryTimelines<Each extends {line: NamedSalaryLine; increase: Increase}>(
+export async function addSalaryTimelines<Each extends {line: SalaryLineWithNames; increase: Increase}>(
   db: Reader,
   round: SalaryRoundTable,
   results: readonly Each[],
@@ -52,9 +52,9 @@ export async function addSalaryTimelines<Each extends {line: NamedSalaryLine; in
  * available, the stored value is used. For example, appraisals are destroyed after some years, and that must not change
  * an issued increase.
  */
-function mergeCurrentRecords(line: NamedSalaryLine, now: string | undefined, isElsewhere: boolean): string {
+function mergeCurrentRecords(line: SalaryLineWithNames, now: string | undefined, isElsewhere: boolean): string {
   if (now === line.recorded) return now
-  const before = parseLineRecords(line)
+  const before = parseRecordedLineFacts(line)
   // Older releases amended a transfer as if the official had left service. Such an order is not amended again merely
   // for its wording.
   const isAmended = before.ends === 'left' && line.state === 'ordered'
@@ -76,10 +76,10 @@ function mergeCurrentRecords(line: NamedSalaryLine, now: string | undefined, isE
 }
 
 /** Reads the records of these lines again. Returns a function that gives a line's `recorded` as it would be today. */
-export async function readCurrentRecords(
+export async function loadCurrentSalaryFactsLookup(
   db: Reader,
   round: SalaryRoundTable,
-  lines: NamedSalaryLine[],
+  lines: SalaryLineWithNames[],
   planned?: PlannedSalaries,
 ) {
   const {people, elsewhere} = await readRoundRecords(
@@ -89,7 +89,7 @@ export async function readCurrentRecords(
     planned,
   )
   const records = new Map(people.map(({officialId, recorded}) => [officialId, recorded]))
-  return (line: NamedSalaryLine): string =>
+  return (line: SalaryLineWithNames): string =>
     mergeCurrentRecords(line, records.get(line.officialId), elsewhere.has(line.officialId))
 }
 
@@ -101,11 +101,11 @@ export async function recalculateSalaryLines(
   deps: Deps,
   db: Reader,
   round: SalaryRoundTable,
-  lines: NamedSalaryLine[],
+  lines: SalaryLineWithNames[],
   planned?: PlannedSalaries,
 ) {
   if (lines.length === 0) return []
-  const currentRecord = await readCurrentRecords(db, round, lines, planned)
+  const currentRecord = await loadCurrentSalaryFactsLookup(db, round, lines, planned)
   const judging = await loadEligibilityContext(deps, db, round)
   const law = await loadSalaryLaw(deps, db, round)
   const rates = new Map((await listRoundPools(db, round.id)).map((pool) => [pool.id, parsePoolTerms(pool).rates]))
@@ -115,7 +115,7 @@ export async function recalculateSalaryLines(
     const line = {...was, recorded, ...now}
     const percent = line.verdict === 'eligible' ? (line.ownPercent ?? rates.get(line.poolId)?.[rateCellKey(line)]) : 0
     const stays = percent === was.percent && !hasChangedFields(was, now)
-    const increase = stays ? orderedIncrease(was) : increaseAtPercent(line, percent ?? 0, law)
+    const increase = stays ? toIncreaseAmounts(was) : increaseAtPercent(line, percent ?? 0, law)
     return {was, line, increase, stays, lacksRate: percent === undefined}
   })
   return addSalaryTimelines(db, round, results)
@@ -132,13 +132,18 @@ export async function loadArrearsCalculator(db: Reader, round: SalaryRoundTable,
     db,
     results.map(({line}) => line.officialId),
   )
-  const owed = ({officialId, retires}: NamedSalaryLine, last: Day, until: Day, differenceOn: (day: Day) => number) =>
+  const owed = (
+    {officialId, retires}: SalaryLineWithNames,
+    last: Day,
+    until: Day,
+    differenceOn: (day: Day) => number,
+  ) =>
     prorateByMonth(round.effectiveOn, last < until ? last : until, (day) =>
       retires || !isPaid(officialId, day) ? 0 : differenceOn(day),
     )
   return {
     salary: ({line, rows, steps, nextOn}: SalaryResult, until: Day) => ({
-      arrears: owed(line, nextOn && !isRetiringDay(nextOn) ? addDays(nextOn, -1) : until, until, (day) => {
+      arrears: owed(line, nextOn && !isAnnualRetirementDate(nextOn) ? addDays(nextOn, -1) : until, until, (day) => {
         const {due = 0, paid = 0} = findRowValidOn(steps, day) ?? {}
         return due - paid
       }),

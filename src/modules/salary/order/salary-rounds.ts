@@ -8,19 +8,19 @@ import {
   type IncreaseFigures,
   listPendingOrderedDepartures,
   type OrderTable,
-  parseIncreaseTerms,
+  parseSalaryIncreaseTerms,
   type SalaryRoundHooks,
 } from '#modules/personnel'
 import {fullName} from '#thai'
 import {redraftAmendments} from '../amendment/amendment.actions.ts'
 import {selectLinesToAmend} from '../amendment/amendment.store.ts'
-import {bahtOrNull, hundredthsText} from '../increase.ts'
+import {formatBahtOrNull, formatHundredthsAsDecimal} from '../increase.ts'
 import {listSalaryLinesOfOfficials} from '../line/line.store.ts'
-import {parseLineRecords} from '../line/line.ts'
+import {parseRecordedLineFacts} from '../line/line.ts'
 import {describeLineDifferences, formatChangedLineValues} from '../round/changes.page.ts'
 import {
   countEventsSinceRoundBegan,
-  earlierRound,
+  findPreviousSalaryRound,
   ordersOfRound,
   roundById,
   statesOfOrders,
@@ -28,8 +28,13 @@ import {
 import {roundName, salaryRoundDates} from '../round/round.ts'
 import type {SalaryLineTable, SalaryRoundTable} from '../tables.ts'
 import {amendmentLinks} from './amendment-links.ts'
-import {figuresOfResult, isOrderAbandoned, isSalaryOrderIssued, screeningText} from './order.ts'
-import {listSalaryOrderEntries, salariesBeingAmended} from './pay.store.ts'
+import {
+  buildIncreaseFiguresFromResult,
+  formatSalaryScreeningOpinion,
+  isOrderAbandoned,
+  isSalaryOrderIssued,
+} from './order.ts'
+import {listSalaryOrderEntries, loadSalariesBeingAmended} from './pay.store.ts'
 import {loadArrearsCalculator, recalculateSalaryLines} from './recalculate.ts'
 import {redraftOrders} from './settle.actions.ts'
 
@@ -40,19 +45,19 @@ const t = translator('th')
  * leave within the limit, do not make the order outdated.
  */
 function printedValues(line: SalaryLineTable, figures: IncreaseFigures, {kind}: OrderTable) {
-  const {positionNumber, ...post} = parseLineRecords(line)
+  const {positionNumber, ...post} = parseRecordedLineFacts(line)
   const {base, ceiling, score, grade, percent, raised, specialPay, remark, arrears = []} = figures
   return {
     'column.post': formatPositionName(post),
     'column.positionNumber': positionNumber,
-    'column.score': score === null ? null : hundredthsText(score),
+    'column.score': score === null ? null : formatHundredthsAsDecimal(score),
     'column.grade': grade,
-    'column.salary': bahtOrNull(line.salary),
-    'column.base': bahtOrNull(base),
-    'column.ceiling': bahtOrNull(ceiling),
-    'column.percent': hundredthsText(percent),
-    'column.salaryAfter': bahtOrNull((line.salary ?? 0) + raised),
-    'column.specialPay': bahtOrNull(specialPay),
+    'column.salary': formatBahtOrNull(line.salary),
+    'column.base': formatBahtOrNull(base),
+    'column.ceiling': formatBahtOrNull(ceiling),
+    'column.percent': formatHundredthsAsDecimal(percent),
+    'column.salaryAfter': formatBahtOrNull((line.salary ?? 0) + raised),
+    'column.specialPay': formatBahtOrNull(specialPay),
     'field.verdict': t(`salaryLine.verdict.${line.verdict}`),
     'field.retires': t(line.retires ? 'salaryLine.has.yes' : 'salaryLine.has.no'),
     ...(kind === 'salary' && {'column.remark': remark || '-', 'column.arrears': formatMonthlyArrears(arrears) || '-'}),
@@ -75,11 +80,11 @@ async function outdatedLines(deps: Deps, db: Reader, round: SalaryRoundTable, or
     db,
     round,
     latest,
-    amending ? await salariesBeingAmended(db) : undefined,
+    amending ? await loadSalariesBeingAmended(db) : undefined,
   )
   const results = new Map(reworked.map((each) => [each.line.officialId, each]))
   const owed = await loadArrearsCalculator(db, round, amending ? reworked : [])
-  const byId = new Map(orders.map((order) => [order.id, {order, until: parseIncreaseTerms(order)?.arrearsUntil}]))
+  const byId = new Map(orders.map((order) => [order.id, {order, until: parseSalaryIncreaseTerms(order)?.arrearsUntil}]))
   return named.flatMap((frozen): OutdatedOrderNote[] => {
     const {order, until} = byId.get(frozen.orderId) ?? {}
     const result = results.get(frozen.officialId)
@@ -87,7 +92,7 @@ async function outdatedLines(deps: Deps, db: Reader, round: SalaryRoundTable, or
     const {was, line, steps, nextOn} = result
     const isPlain = steps.length === 1 && !steps[0]?.other && !nextOn && !frozen.remark && !until
     if (isPlain && was.recorded === line.recorded && result.stays && frozen.specialPay === was.specialPay) return []
-    const figures = {...figuresOfResult(round, result), ...(until && owed.salary(result, until))}
+    const figures = {...buildIncreaseFiguresFromResult(round, result), ...(until && owed.salary(result, until))}
     const changed = formatChangedLineValues(printedValues(was, frozen, order), printedValues(line, figures, order), t)
     if (changed.length === 0 && was.unitId === line.unitId) return []
     const causes = was.recorded === line.recorded ? [] : describeLineDifferences(was, line, t)
@@ -117,8 +122,8 @@ async function outdatedOrders(deps: Deps, db: Reader, all: readonly OrderTable[]
   for (const [id, orders] of Map.groupBy(all, ({salaryRoundId}) => salaryRoundId ?? '')) {
     const round = (await roundById(db, id)) as SalaryRoundTable
     for (const order of orders) {
-      const terms = parseIncreaseTerms(order)
-      if (terms && !terms.arrearsUntil && !terms.screening.startsWith(screeningText(round)))
+      const terms = parseSalaryIncreaseTerms(order)
+      if (terms && !terms.arrearsUntil && !terms.screening.startsWith(formatSalaryScreeningOpinion(round)))
         found.push({orderId: order.id, message: {key: 'salaryRound.outdated.screening'}})
       if (terms?.waitsFor.length && (await statesOfOrders(db, terms.waitsFor)).some(isOrderAbandoned))
         found.push({
@@ -145,7 +150,7 @@ export const salaryRoundOperations: SalaryRoundHooks = {
   },
 
   async redraft(tx, deps, drafts) {
-    if (drafts.some((order) => order.correctsOrderId || parseIncreaseTerms(order)?.arrearsUntil))
+    if (drafts.some((order) => order.correctsOrderId || parseSalaryIncreaseTerms(order)?.arrearsUntil))
       return redraftAmendments(tx, deps, drafts)
     const found = await outdatedOrders(deps, tx.db, drafts)
     const outdated = drafts.filter(({id}) => found.some(({orderId}) => orderId === id))
@@ -158,7 +163,7 @@ export const salaryRoundOperations: SalaryRoundHooks = {
    */
   async questions(db, roundId): Promise<Message[]> {
     const round = await roundById(db, roundId)
-    const earlier = round && (await earlierRound(db, round))
+    const earlier = round && (await findPreviousSalaryRound(db, round))
     if (!earlier) return []
     const {from} = salaryRoundDates(round)
     const waits = (await ordersOfRound(db, earlier.id)).some(

@@ -1,7 +1,7 @@
 // Turns a round into draft orders, and back. The orders are decided, issued and applied like any other.
 import {type Deps, type RecordedEvent, type Tx, translator} from '#core'
 import {conflict, invalid, type Problem, pluckIds} from '#lib'
-import {discardSalaryIncreaseOrder, type OrderTable, parseIncreaseTerms} from '#modules/personnel'
+import {discardSalaryIncreaseOrder, type OrderTable, parseSalaryIncreaseTerms} from '#modules/personnel'
 import {scheduleJob} from '#services/jobs'
 import {loadSalaryLaw} from '../law.ts'
 import {linesOfRound, listRoundLineEditions, updateSalaryLines} from '../line/line.store.ts'
@@ -9,12 +9,17 @@ import {calculatePoolTotals, increaseOfLine, parsePoolTerms} from '../pool/pool.
 import {findRoundChanges} from '../round/changes.ts'
 import {hashRoundFigures} from '../round/read-round.ts'
 import {lockOpenSalaryRound, refreshLinesFromRecords} from '../round/round.actions.ts'
-import {listRoundPools, ordersOfRound, roundsOfOrders, salaryRoundEntity} from '../round/round.store.ts'
+import {findSalaryRoundsOfOrders, listRoundPools, ordersOfRound, salaryRoundEntity} from '../round/round.store.ts'
 import {roundPath, salaryRecheckJobName, salaryRoundDates} from '../round/round.ts'
 import type {LineState, SalaryLineTable, SalaryRoundTable} from '../tables.ts'
 import {createSalaryOrderDrafter, type SalaryOrderHeading} from './draft.actions.ts'
-import {isOrderAbandoned, isOrderedByProvince, isSalaryOrderIssued, screeningText} from './order.ts'
-import {listPayerUpdates, type PayerUpdate} from './payer-updates.ts'
+import {
+  belongsInProvincialSalaryOrder,
+  formatSalaryScreeningOpinion,
+  isOrderAbandoned,
+  isSalaryOrderIssued,
+} from './order.ts'
+import {listOrderUpdatesForPayroll, type OrderUpdateForPayroll} from './payer-updates.ts'
 import {addSalaryTimelines} from './recalculate.ts'
 
 const t = translator('th')
@@ -33,7 +38,7 @@ async function readOpenResults(tx: Tx, deps: Deps, round: SalaryRoundTable, fund
     const own = byPool.get(pool.id) ?? []
     const terms = parsePoolTerms(pool)
     const results = own
-      .filter((line) => line.state === 'open' && isOrderedByProvince(line))
+      .filter((line) => line.state === 'open' && belongsInProvincialSalaryOrder(line))
       .map((line) => ({line, increase: increaseOfLine(line, terms.rates, law)}))
     // An official who joins an already ordered pool is entitled to its percentages, even if the budget is spent.
     const isFixed = own.some(({state}) => state === 'ordered')
@@ -70,7 +75,7 @@ async function draftOrders(tx: Tx, deps: Deps, id: string, heading: SalaryOrderH
   const figures = await hashRoundFigures(deps, tx.db, round)
   const screenedFigures = round.screenedFigures ?? figures
   const isAsScreened = screenedFigures === figures
-  const screening = `${screeningText(round)}${isAsScreened ? '' : ` ${t('salaryRound.changedSinceScreening')}`}`
+  const screening = `${formatSalaryScreeningOpinion(round)}${isAsScreened ? '' : ` ${t('salaryRound.changedSinceScreening')}`}`
   const draft = await createSalaryOrderDrafter(tx, round)
   const changes: [SalaryLineTable, Partial<SalaryLineTable>][] = []
   for (const {pool, budget, used, results: own} of pools) {
@@ -134,7 +139,7 @@ async function discardOrdersAndReopen(tx: Tx, round: SalaryRoundTable, orders: r
     ({edition, state, orderId}) => edition === 1 && state === 'drafted' && ids.has(orderId ?? ''),
   )
   for (const order of await ordersOfRound(tx.db, round.id)) {
-    const restsOn = [order.id, order.correctsOrderId, ...(parseIncreaseTerms(order)?.waitsFor ?? [])]
+    const restsOn = [order.id, order.correctsOrderId, ...(parseSalaryIncreaseTerms(order)?.waitsFor ?? [])]
     const isForAll = order.kind === 'special-pay' && !order.terms && freed.some(({specialPay}) => specialPay)
     if (!isForAll && !restsOn.some((id) => ids.has(id ?? ''))) continue
     ids.add(order.id)
@@ -199,7 +204,7 @@ const statusEventPattern = /\.(issued|cancelled|discarded|rejected|proposed)$/
 export async function syncRoundsWithOrders(tx: Tx, events: readonly RecordedEvent[]): Promise<void> {
   const orderIds = [...new Set(events.flatMap(({type, subjectId}) => (statusEventPattern.test(type) ? subjectId : [])))]
   const changedOrderIds = events.flatMap(({type, subjectId}) => (/\.(issued|cancelled)$/.test(type) ? subjectId : []))
-  for (const id of await roundsOfOrders(tx.db, orderIds)) await syncRound(tx, id, changedOrderIds)
+  for (const id of await findSalaryRoundsOfOrders(tx.db, orderIds)) await syncRound(tx, id, changedOrderIds)
   await tx.flush()
 }
 
@@ -238,9 +243,9 @@ async function syncRound(tx: Tx, id: string, changedOrderIds: string[]): Promise
     .flatMap((order) => (isSalaryOrderIssued(order) && order.orderedOn) || [])
     .sort()
   const sentToPayerOn = isListChanged ? null : round.sentToPayerOn
-  const isNew = ({order, paper}: PayerUpdate) =>
+  const isNew = ({order, paper}: OrderUpdateForPayroll) =>
     changedOrderIds.includes(order.id) && (paper !== order || isSalaryOrderIssued(order))
-  const sent = (await listPayerUpdates(tx.db, [...orders.values()])).flatMap((each) =>
+  const sent = (await listOrderUpdatesForPayroll(tx.db, [...orders.values()])).flatMap((each) =>
     isNew(each) ? [] : each.paper.id,
   )
   const sentOrders = isListChanged && round.sentToPayerOn ? JSON.stringify(sent) : (round.sentOrders ?? null)

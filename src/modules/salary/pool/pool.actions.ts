@@ -2,13 +2,13 @@ import {type Deps, hasChangedFields, type Tx} from '#core'
 import {conflict, forbidden, invalidField} from '#lib'
 import {isOwnFile} from '#modules/personnel'
 import {loadSalaryLaw} from '../law.ts'
-import {type LineFigures, loadLineFigures, salaryLines} from '../line/line.store.ts'
+import {type LineFigures, loadSalaryLineFigures, salaryLines} from '../line/line.store.ts'
 import {lockOpenSalaryRound} from '../round/round.actions.ts'
 import {listRoundPools, salaryPools} from '../round/round.store.ts'
 import {parseRoundGrades} from '../round/round.ts'
 import {
   calculatePoolTotals,
-  type PoolTerms,
+  type PoolRatesAndReserve,
   type PoolTotals,
   parsePoolTerms,
   proposeRates,
@@ -40,13 +40,13 @@ export async function setPoolRates(
   tx: Tx,
   deps: Deps,
   which: PoolRef,
-  terms: PoolTerms,
+  terms: PoolRatesAndReserve,
   own: IndividualPercentOverride | null,
 ) {
   const {roundId, id, version} = which
   const round = await lockOpenSalaryRound(tx, roundId)
   const pool = await salaryPools.locked(tx, id, version, {roundId})
-  const all = await loadLineFigures(tx.db, 'poolId', id)
+  const all = await loadSalaryLineFigures(tx.db, 'poolId', id)
   const {rates} = parsePoolTerms(pool)
   const isTouched = (line: LineFigures) =>
     line.id === own?.id || (line.verdict === 'eligible' && terms.rates[rateCellKey(line)] !== rates[rateCellKey(line)])
@@ -77,7 +77,7 @@ export async function proposeRatesForAllPools(
   const {reservePercent, anew} = input
   const round = await lockOpenSalaryRound(tx, roundId)
   const law = await loadSalaryLaw(deps, tx.db, round)
-  const byPool = Map.groupBy(await loadLineFigures(tx.db, 'roundId', roundId), ({poolId}) => poolId)
+  const byPool = Map.groupBy(await loadSalaryLineFigures(tx.db, 'roundId', roundId), ({poolId}) => poolId)
   let count = 0
   for (const pool of await listRoundPools(tx.db, roundId)) {
     const own = byPool.get(pool.id) ?? []

@@ -3,12 +3,12 @@ import {can, type Translate} from '#core'
 import type {Message} from '#lib'
 import {formatPositionName} from '#modules/personnel'
 import {formatBaht, fullName} from '#thai'
-import {buildPager, type FormModel, type PageReader, pageHead, withQuery} from '#web'
-import {bahtOrNull, hundredthsText} from '../increase.ts'
+import {buildPager, type FormModel, type PageViewerContext, pageHead, withQuery} from '#web'
+import {formatBahtOrNull, formatHundredthsAsDecimal} from '../increase.ts'
 import type {SalaryLaw} from '../law.ts'
 import {describeEligibilityReasons, verdictBadge} from '../line/calculation-steps.ts'
-import type {LineFigures, NamedSalaryLine} from '../line/line.store.ts'
-import {parseLineRecords} from '../line/line.ts'
+import type {LineFigures, SalaryLineWithNames} from '../line/line.store.ts'
+import {parseRecordedLineFacts} from '../line/line.ts'
 import {parseRoundGrades, poolPath, roundCrumbs, roundPath, salaryLinePath} from '../round/round.ts'
 import {type EligibilityVerdict, eligibilityVerdicts, type SalaryPoolTable, type SalaryRoundTable} from '../tables.ts'
 import {applyIndividualPercentOverride, type IndividualPercentOverride} from './pool.actions.ts'
@@ -16,7 +16,7 @@ import {
   calculatePoolTotals,
   increaseOfLine,
   isAboveCeiling,
-  type PoolTerms,
+  type PoolRatesAndReserve,
   type PoolTotals,
   parsePoolTerms,
   rateCellKey,
@@ -32,7 +32,7 @@ export type PoolPageData = SalaryPoolTable & {
   figures: LineFigures[]
   cells: RateCell[]
   /** The line of the official whose individual percentage is being previewed. */
-  person: NamedSalaryLine | null
+  person: SalaryLineWithNames | null
 }
 
 /**
@@ -67,18 +67,18 @@ export function budgetTiles(
   const percent = payroll === 0 ? null : t('salaryPool.ofPayroll', {percent: ((used * 100) / payroll).toFixed(3)})
   return [
     tile('payroll', payroll, null),
-    tile('budget', budget, t('salaryPool.ofPayroll', {percent: hundredthsText(law.budget)})),
+    tile('budget', budget, t('salaryPool.ofPayroll', {percent: formatHundredthsAsDecimal(law.budget)})),
     tile('used', used, percent),
     remainder < 0 ? tile('over', -remainder, null, 'danger') : tile('remainder', remainder, null, 'good'),
   ]
 }
 
 export type IncreaseRatePreview = {
-  terms: PoolTerms
+  terms: PoolRatesAndReserve
   own: IndividualPercentOverride | null
   state: 'saved' | 'tried' | 'unreadable'
 }
-export type PoolLinesPage = {q: string; verdict: EligibilityVerdict | null; from: number; rows: NamedSalaryLine[]}
+export type PoolLinesPage = {q: string; verdict: EligibilityVerdict | null; from: number; rows: SalaryLineWithNames[]}
 
 function ceilingRemarks({figures}: PoolPageData): Message[] {
   const amounts = figures.filter(isAboveCeiling).map(({payroll}) => formatBaht(payroll))
@@ -101,12 +101,15 @@ export function listIncreaseRateWarnings(pool: PoolPageData, {terms, own}: Incre
   if (person && typeof own?.ownPercent === 'number' && own.ownPercent !== person.ownPercent)
     typed.push({name: fullName(person), from: fromOf(person.grade), percent: own.ownPercent, isNew: true})
   const questions = typed.flatMap(({name, from, percent, isNew}): Message[] => {
-    const values = {name, percent: hundredthsText(percent)}
+    const values = {name, percent: formatHundredthsAsDecimal(percent)}
     if (from === 0 && percent > 0 && isNew) return [{key: 'salaryPool.ask.lowest', values}]
     const better = typed.find((each) => each.from > from && each.percent < percent && (isNew || each.isNew))
     if (!better) return []
     return [
-      {key: 'salaryPool.ask.inverted', values: {...values, better: better.name, less: hundredthsText(better.percent)}},
+      {
+        key: 'salaryPool.ask.inverted',
+        values: {...values, better: better.name, less: formatHundredthsAsDecimal(better.percent)},
+      },
     ]
   })
   return [...questions, ...ceilingRemarks(pool)]
@@ -117,7 +120,7 @@ export function poolPage(
   trial: IncreaseRatePreview,
   shown: PoolLinesPage,
   form: FormModel,
-  {ability, t}: PageReader,
+  {ability, t}: PageViewerContext,
 ) {
   const {round, law, person, cells: levels} = pool
   const {terms, own} = trial
@@ -126,11 +129,11 @@ export function poolPage(
   const canEdit = round.state === 'open' && can(ability, 'edit', 'SalaryRound', round)
   const {q, verdict, from, rows} = shown
   const at = (more: object) => withQuery(path, {q, verdict, ...more})
-  const rowOf = (line: NamedSalaryLine) => {
+  const rowOf = (line: SalaryLineWithNames) => {
     const tried = own?.id === line.id ? {...line, ownPercent: own.ownPercent} : line
     const {percent, raised, specialPay} = increaseOfLine(tried, terms.rates, law)
     const isEligible = line.verdict === 'eligible'
-    const recorded = parseLineRecords(line)
+    const recorded = parseRecordedLineFacts(line)
     return {
       id: line.id,
       href: salaryLinePath(line.id),
@@ -147,12 +150,12 @@ export function poolPage(
       badge: isEligible ? null : verdictBadge(line, t),
       why: describeEligibilityReasons(line, t).join(' · '),
       grade: line.grade,
-      salary: bahtOrNull(line.salary),
-      percent: hundredthsText(percent),
+      salary: formatBahtOrNull(line.salary),
+      percent: formatHundredthsAsDecimal(percent),
       isOwn: tried.ownPercent !== null,
       raised: formatBaht(raised),
       specialPay: specialPay > 0 ? formatBaht(specialPay) : null,
-      salaryAfter: bahtOrNull(line.salary === null ? null : line.salary + raised),
+      salaryAfter: formatBahtOrNull(line.salary === null ? null : line.salary + raised),
       own:
         canEdit && isEligible && can(ability, 'edit', 'SalaryLine', line)
           ? at({from: from || null, person: line.id})
@@ -163,7 +166,7 @@ export function poolPage(
   const find = t('order.line.find')
   return {
     ...pageHead(pool.name, ...roundCrumbs(round, t)),
-    lead: t(canEdit ? 'salaryPool.lead' : 'salaryPool.leadRead', {most: hundredthsText(law.most)}),
+    lead: t(canEdit ? 'salaryPool.lead' : 'salaryPool.leadRead', {most: formatHundredthsAsDecimal(law.most)}),
     path,
     action: at({from: from || null, person: person?.id}),
     carried: Object.entries({q, verdict, from: from || null, person: person?.id}).flatMap(([name, value]) =>
@@ -197,7 +200,7 @@ export function poolPage(
       return {
         label: `${cell.positionType} · ${cell.grade}`,
         ...(cells.get(rateCellKey(cell)) ?? {people: 0, cost: 0}),
-        percent: rate === undefined ? '–' : hundredthsText(rate),
+        percent: rate === undefined ? '–' : formatHundredthsAsDecimal(rate),
       }
     }),
     person: person && {...rowOf(person), fields: [form.fields.ownPercent, form.fields.remark]},

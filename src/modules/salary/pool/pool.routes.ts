@@ -15,9 +15,9 @@ import {
 } from '#web'
 import {buildFieldError} from '#web/fields'
 import {hundredthsField} from '../hundredths-field.ts'
-import {hundredPercent, hundredthsText} from '../increase.ts'
+import {formatHundredthsAsDecimal, hundredPercent} from '../increase.ts'
 import {loadSalaryLaw} from '../law.ts'
-import {findNamedSalaryLine, linesOfPool, loadLineFigures} from '../line/line.store.ts'
+import {findSalaryLineWithNames, listSalaryPoolLines, loadSalaryLineFigures} from '../line/line.store.ts'
 import {listRoundPools, salaryRoundEntity} from '../round/round.store.ts'
 import {parseRoundGrades, poolPath} from '../round/round.ts'
 import {eligibilityVerdicts} from '../tables.ts'
@@ -95,7 +95,7 @@ const typedRates = (pool: PoolPageData, {rates}: IncreaseRatePreview['terms']) =
   Object.fromEntries(
     pool.cells
       .map(rateCellKey)
-      .map((cell) => [rateFieldName(cell), rates[cell] === undefined ? '' : hundredthsText(rates[cell])]),
+      .map((cell) => [rateFieldName(cell), rates[cell] === undefined ? '' : formatHundredthsAsDecimal(rates[cell])]),
   )
 
 type LoadedPool = PoolPageData & {trial: IncreaseRatePreview; typed: Record<string, string | undefined> | null}
@@ -108,10 +108,10 @@ async function loadPool(ctx: Ctx, deps: Deps): Promise<LoadedPool> {
   const canEdit = can(ability, 'edit', 'SalaryRound', round)
   if (ctx.method === 'POST' && !canEdit) throw forbidden()
   const query = parseQueryParams(ctx)
-  const person = (canEdit && query.person && (await findNamedSalaryLine(db, query.person))) || null
+  const person = (canEdit && query.person && (await findSalaryLineWithNames(db, query.person))) || null
   if (person && person.poolId !== pool.id) throw notFound()
   if (person && !can(ability, 'edit', 'SalaryLine', person)) throw forbidden('salaryLine.problem.own')
-  const figures = await loadLineFigures(db, 'poolId', pool.id)
+  const figures = await loadSalaryLineFigures(db, 'poolId', pool.id)
   const read = {
     ...pool,
     round,
@@ -134,8 +134,9 @@ export function poolRoutes(router: Routes, deps: Deps): void {
       adapt: adaptFieldsToPool,
       values: (pool) => ({
         ...typedRates(pool, parsePoolTerms(pool)),
-        reservePercent: hundredthsText(pool.reservePercent),
-        ownPercent: typeof pool.person?.ownPercent === 'number' ? hundredthsText(pool.person.ownPercent) : '',
+        reservePercent: formatHundredthsAsDecimal(pool.reservePercent),
+        ownPercent:
+          typeof pool.person?.ownPercent === 'number' ? formatHundredthsAsDecimal(pool.person.ownPercent) : '',
         remark: pool.person?.remark,
       }),
       suggest: (pool) => ({
@@ -155,7 +156,7 @@ export function poolRoutes(router: Routes, deps: Deps): void {
         const q = text.trim().slice(0, 100)
         const verdict = eligibilityVerdicts.find((each) => each === wanted) ?? null
         const from = readPageOffset(ctx)
-        const rows = await linesOfPool(deps.db, pool.id, {
+        const rows = await listSalaryPoolLines(deps.db, pool.id, {
           text: buildNormalisedSearchText(q),
           verdict,
           offset: from,

@@ -4,7 +4,7 @@ import {readJson} from '#lib'
 import {calculateIncrease, type Increase, noIncrease, percentOfAmount} from '../increase.ts'
 import type {SalaryLaw} from '../law.ts'
 import type {LineFigures} from '../line/line.store.ts'
-import type {Band} from '../round/round.ts'
+import type {GradeScoreBand} from '../round/round.ts'
 import type {SalaryPoolTable} from '../tables.ts'
 
 /**
@@ -12,9 +12,9 @@ import type {SalaryPoolTable} from '../tables.ts'
  */
 type Rates = Readonly<Record<string, number>>
 
-export type PoolTerms = {rates: Rates; reservePercent: number}
+export type PoolRatesAndReserve = {rates: Rates; reservePercent: number}
 
-export const parsePoolTerms = ({rates, reservePercent}: SalaryPoolTable): PoolTerms => ({
+export const parsePoolTerms = ({rates, reservePercent}: SalaryPoolTable): PoolRatesAndReserve => ({
   rates: readJson(rates),
   reservePercent,
 })
@@ -34,7 +34,7 @@ export function increaseAtPercent(line: LineFigures, percent: number, law: Salar
   return law.hasSpecialPay && line.retires === 0 ? increase : {...increase, specialPay: 0}
 }
 
-export const orderedIncrease = ({percent, calculated, raised, specialPay}: LineFigures): Increase => ({
+export const toIncreaseAmounts = ({percent, calculated, raised, specialPay}: LineFigures): Increase => ({
   percent: percent ?? 0,
   calculated: calculated ?? 0,
   raised: raised ?? 0,
@@ -48,7 +48,7 @@ export const orderedIncrease = ({percent, calculated, raised, specialPay}: LineF
 export const increaseOfLine = (line: LineFigures, rates: Rates, law: SalaryLaw): Increase =>
   line.percent === null
     ? increaseAtPercent(line, line.ownPercent ?? rates[rateCellKey(line)] ?? 0, law)
-    : orderedIncrease(line)
+    : toIncreaseAmounts(line)
 
 const budgetCost = ({raised, specialPay}: Increase, law: SalaryLaw): number =>
   raised + (law.specialPayCounts ? specialPay : 0)
@@ -67,7 +67,11 @@ function pickCostliestEditions(
   )
 }
 
-export function calculatePoolTotals(all: readonly LineFigures[], {rates, reservePercent}: PoolTerms, law: SalaryLaw) {
+export function calculatePoolTotals(
+  all: readonly LineFigures[],
+  {rates, reservePercent}: PoolRatesAndReserve,
+  law: SalaryLaw,
+) {
   const cost = (line: LineFigures) => budgetCost(increaseOfLine(line, rates, law), law)
   const cells = new Map<string, {people: number; cost: number}>()
   const people = {eligible: 0, 'not-eligible': 0, unanswered: 0, elsewhere: 0, left: 0}
@@ -93,7 +97,7 @@ export function calculatePoolTotals(all: readonly LineFigures[], {rates, reserve
 
 export type PoolTotals = ReturnType<typeof calculatePoolTotals>
 
-type Pool = {lines: readonly LineFigures[]; reservePercent: number; grades: readonly Band[]; law: SalaryLaw}
+type Pool = {lines: readonly LineFigures[]; reservePercent: number; grades: readonly GradeScoreBand[]; law: SalaryLaw}
 
 /**
  * Whether an official's salary is left out of the budget when Mukda proposes percentages. If eligibility is still

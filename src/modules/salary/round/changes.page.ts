@@ -1,8 +1,8 @@
 import type {Translate} from '#core'
 import {formatPositionName} from '#modules/personnel'
 import {fullName} from '#thai'
-import {bahtOrNull, hundredthsText} from '../increase.ts'
-import {parseLineRecords} from '../line/line.ts'
+import {formatBahtOrNull, formatHundredthsAsDecimal} from '../increase.ts'
+import {parseRecordedLineFacts} from '../line/line.ts'
 import type {SalaryLineTable} from '../tables.ts'
 import type {RoundChanges} from './changes.ts'
 import {salaryLinePath} from './round.ts'
@@ -13,14 +13,14 @@ type Compared = Pick<SalaryLineTable, 'recorded' | 'answers' | 'verdict' | 'base
 
 function comparableValues(line: Compared, t: Translate): Record<string, string | number | null> {
   const {score, salary, leaveDays, leaveTimes, lateTimes, unexcusedAbsenceDays, monthsServed, ...more} =
-    parseLineRecords(line)
+    parseRecordedLineFacts(line)
   return {
     'column.post': formatPositionName(more),
     movedShort: more.hasMoved ? t('salaryLine.has.yes') : t('salaryLine.has.no'),
-    'column.score': score === null ? null : hundredthsText(score),
-    'column.salary': bahtOrNull(salary),
-    'column.base': bahtOrNull(line.base),
-    'column.ceiling': bahtOrNull(line.ceiling),
+    'column.score': score === null ? null : formatHundredthsAsDecimal(score),
+    'column.salary': formatBahtOrNull(salary),
+    'column.base': formatBahtOrNull(line.base),
+    'column.ceiling': formatBahtOrNull(line.ceiling),
     'field.leaveDays': leaveDays,
     'field.leaveTimes': leaveTimes,
     'field.lateTimes': lateTimes,
@@ -47,7 +47,7 @@ export function describeLineDifferences(before: Compared, after: Compared, t: Tr
   return found.length > 0 ? found : [t('salaryRound.change.other')]
 }
 
-export const changesPage = ({added, changed, gone, count}: RoundChanges, t: Translate) => ({
+export const salaryRoundChangesPage = ({added, changed, gone, count}: RoundChanges, t: Translate) => ({
   count,
   added: added.length,
   items: [

@@ -4,7 +4,7 @@ import {conflict, readJson} from '#lib'
 import {loadRuleDeadlines} from '#modules/compliance'
 import {loadAppraisalRoundsEndingOn, loadOfficeRatingBands} from '#modules/performance'
 import {loadEligibilityEvaluator} from '../law.ts'
-import {linesOfRound, type NamedSalaryLine} from '../line/line.store.ts'
+import {linesOfRound, type SalaryLineWithNames} from '../line/line.store.ts'
 import {deriveLineColumns, type EligibilityContext} from '../line/line.ts'
 import {readRoundRecords} from '../line/read-records.ts'
 import {findSalaryTableOn} from '../table/salary-table.store.ts'
@@ -37,7 +37,7 @@ async function readCurrentGrades(
  * Asks HR to confirm the rating bands and the minimum score for an increase before the first round for government
  * employees. These values have not been checked against a legal text.
  */
-export async function listFirstRoundConfirmations(deps: Deps, round: RoundKey & {unitId: string}) {
+export async function listFirstRoundRatingPrompts(deps: Deps, round: RoundKey & {unitId: string}) {
   if (await hasRoundForStaffKind(deps.db, round)) return []
   const grades = readJson<{grade: string; from: number}[]>(
     await readCurrentGrades(deps, deps.db, {...round, state: 'open', grades: ''}),
@@ -75,9 +75,9 @@ export async function findRoundChanges(deps: Deps, db: Reader, round: SalaryRoun
   )
   const stored = new Map(currentLines.map((line) => [line.officialId, line]))
   // In a reopened round, lines that are already in an order are not updated here; they need an amendment.
-  const counts = (line: NamedSalaryLine) => round.state !== 'open' || line.state === 'open'
+  const counts = (line: SalaryLineWithNames) => round.state !== 'open' || line.state === 'open'
   const added = []
-  const changed: {line: NamedSalaryLine; next: ReturnType<typeof deriveLineColumns> & {recorded: string}}[] = []
+  const changed: {line: SalaryLineWithNames; next: ReturnType<typeof deriveLineColumns> & {recorded: string}}[] = []
   for (const {officialId, pool, recorded} of people) {
     const line = stored.get(officialId)
     const answers = line?.answers ?? '{}'

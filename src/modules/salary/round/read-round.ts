@@ -3,13 +3,13 @@ import type {Deps, Reader} from '#core'
 import {createParameterSourceLookup} from '#modules/compliance'
 import {loadAppraisalRoundsEndingOn} from '#modules/performance'
 import {selectLinesToAmend} from '../amendment/amendment.store.ts'
-import {hundredthsText} from '../increase.ts'
+import {formatHundredthsAsDecimal} from '../increase.ts'
 import {loadSalaryLaw, type SalaryLaw, salaryRuleParameters} from '../law.ts'
 import {
-  countUnansweredByReasons,
+  countUndecidedEligibilityByReason,
   countUnsentLetters,
   listPendingSalaryOrderIds,
-  loadLineFigures,
+  loadSalaryLineFigures,
 } from '../line/line.store.ts'
 import {isOrderAbandoned} from '../order/order.ts'
 import {calculatePoolTotals, increaseOfLine, parsePoolTerms} from '../pool/pool.ts'
@@ -19,8 +19,8 @@ import {listRoundPools, ordersOfRound} from './round.store.ts'
 import {salaryRoundDates} from './round.ts'
 
 /** Lists a round's pools with their totals, omitting empty pools. */
-export async function poolsWithTotals(db: Reader, roundId: string, law: SalaryLaw) {
-  const byPool = Map.groupBy(await loadLineFigures(db, 'roundId', roundId), ({poolId}) => poolId)
+export async function listSalaryPoolsWithTotals(db: Reader, roundId: string, law: SalaryLaw) {
+  const byPool = Map.groupBy(await loadSalaryLineFigures(db, 'roundId', roundId), ({poolId}) => poolId)
   return (await listRoundPools(db, roundId)).flatMap((pool) => {
     const lines = byPool.get(pool.id)
     return lines ? {...pool, totals: calculatePoolTotals(lines, parsePoolTerms(pool), law)} : []
@@ -30,7 +30,7 @@ export async function poolsWithTotals(db: Reader, roundId: string, law: SalaryLa
 export async function readSalaryRound(deps: Deps, round: SalaryRoundTable) {
   const {db} = deps
   const law = await loadSalaryLaw(deps, db, round)
-  const pools = await poolsWithTotals(db, round.id, law)
+  const pools = await listSalaryPoolsWithTotals(db, round.id, law)
   const sum = (of: (totals: (typeof pools)[number]['totals']) => number) =>
     pools.reduce((all, {totals}) => all + of(totals), 0)
   const sourceOf = await createParameterSourceLookup(deps)
@@ -56,10 +56,10 @@ export async function readSalaryRound(deps: Deps, round: SalaryRoundTable) {
     },
     numbers: (['budget', 'most'] as const).map((name) => ({
       name,
-      value: hundredthsText(law[name]),
+      value: formatHundredthsAsDecimal(law[name]),
       ...sourceOf(salaryRuleParameters(round)[name]),
     })),
-    questions: await countUnansweredByReasons(db, round.id),
+    questions: await countUndecidedEligibilityByReason(db, round.id),
     isScreeningStale: await hasChangedSinceScreening(deps, round),
     hasOrders: orders.length > 0,
     orders: orders.filter((order) => !isOrderAbandoned(order) || awaited.some(({orderId}) => orderId === order.id)),
@@ -75,7 +75,7 @@ export type SalaryRoundDetails = Awaited<ReturnType<typeof readSalaryRound>>
 export async function hashRoundFigures(deps: Deps, db: Reader, round: SalaryRoundTable): Promise<string> {
   const law = await loadSalaryLaw(deps, db, round)
   const rates = new Map((await listRoundPools(db, round.id)).map((pool) => [pool.id, parsePoolTerms(pool).rates]))
-  const results = (await loadLineFigures(db, 'roundId', round.id)).map((line) => {
+  const results = (await loadSalaryLineFigures(db, 'roundId', round.id)).map((line) => {
     const {raised, specialPay} = increaseOfLine(line, rates.get(line.poolId) ?? {}, law)
     return `${line.id} ${raised} ${specialPay}`
   })

@@ -1,8 +1,8 @@
 import {can, type Translate} from '#core'
-import {isUnconfirmedCertainty} from '#core/rules'
+import {isLegalBasisUnconfirmed} from '#core/rules'
 import {formatOrderNumber, leaveTotalsPath, orderPath, orderStatusBadge} from '#modules/personnel'
 import {formatDay} from '#thai'
-import {buildStageProgress, fact, type PageReader, pageHead, withQuery} from '#web'
+import {buildStageProgress, fact, type PageViewerContext, pageHead, withQuery} from '#web'
 import {parseLineReasons} from '../line/line.ts'
 import {isOrderAbandoned, isSalaryOrderIssued} from '../order/order.ts'
 import {budgetTiles} from '../pool/pool.page.ts'
@@ -12,10 +12,10 @@ import {
   amendmentsPath,
   isEmployeeRound,
   poolPath,
-  publicationPath,
   roundBadge,
   roundName,
   roundPath,
+  roundPublicationPrintPath,
   roundsCrumb,
   salaryRoundDates,
   salaryTablesPath,
@@ -136,7 +136,11 @@ function buildMenu(round: SalaryRoundTable, hasOrders: boolean, t: Translate) {
   ]
 }
 
-function buildFactList({round, table, unsent, numbers}: SalaryRoundDetails, {t, lang}: PageReader, canEdit: boolean) {
+function buildFactList(
+  {round, table, unsent, numbers}: SalaryRoundDetails,
+  {t, lang}: PageViewerContext,
+  canEdit: boolean,
+) {
   const {from, to, frozenOn} = salaryRoundDates(round)
   const day = (of: string | null) => of && formatDay(of, lang, 'long')
   const roundFact = (name: string, value: string | null, href: string | null = null, note: string | null = null) =>
@@ -149,7 +153,7 @@ function buildFactList({round, table, unsent, numbers}: SalaryRoundDetails, {t, 
     },
   )
   const afterOrder = [
-    roundFact('field.publishedOn', day(round.publishedOn), round.publishedOn && publicationPath(round.id)),
+    roundFact('field.publishedOn', day(round.publishedOn), round.publishedOn && roundPublicationPrintPath(round.id)),
     roundFact('lettersUnsent', String(unsent)),
     roundFact('field.sentToPayerOn', day(round.sentToPayerOn)),
   ]
@@ -162,7 +166,7 @@ function buildFactList({round, table, unsent, numbers}: SalaryRoundDetails, {t, 
         `law.${name}`,
         value,
         canEdit ? href : null,
-        t(`salaryRound.certainty.${isUnconfirmedCertainty(certainty) ? 'unsure' : 'sure'}`),
+        t(`salaryRound.certainty.${isLegalBasisUnconfirmed(certainty) ? 'unsure' : 'sure'}`),
       ),
     ),
     ...(isEmployeeRound(round) ? [] : [roundFact('timesLimits', limits)]),
@@ -171,7 +175,7 @@ function buildFactList({round, table, unsent, numbers}: SalaryRoundDetails, {t, 
   ]
 }
 
-export function roundPage(read: SalaryRoundDetails, reader: PageReader) {
+export function roundPage(read: SalaryRoundDetails, reader: PageViewerContext) {
   const {round, law, pools, totals, orders} = read
   const {ability, t} = reader
   const canEdit = can(ability, 'edit', 'SalaryRound', round)

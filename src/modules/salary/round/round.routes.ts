@@ -4,7 +4,7 @@ import {listScreeningCommittees} from '#modules/performance'
 import {listOfficialIdsAndNames} from '#modules/personnel'
 import {loadTimeline} from '#services/history'
 import {buildImportFormOptions, sendExampleWorkbook, tableUploadField} from '#services/imports'
-import {listRoutes, plainList} from '#services/lists'
+import {defineSimpleListPage, listRoutes} from '#services/lists'
 import {endOfTime} from '#thai'
 import {
   type Ctx,
@@ -27,8 +27,8 @@ import {buildSalaryScoreImportLayout, maxSalaryScoreRows} from '../line/scores.t
 import {proposeRatesForAllPools} from '../pool/pool.actions.ts'
 import {findSalaryTableOn} from '../table/salary-table.store.ts'
 import type {SalaryRoundTable} from '../tables.ts'
-import {changesPage} from './changes.page.ts'
-import {findRoundChanges, listFirstRoundConfirmations} from './changes.ts'
+import {salaryRoundChangesPage} from './changes.page.ts'
+import {findRoundChanges, listFirstRoundRatingPrompts} from './changes.ts'
 import {readSalaryRound} from './read-round.ts'
 import {
   assertSalaryRoundOpen,
@@ -42,6 +42,7 @@ import {roundPage} from './round.page.ts'
 import {requireSalaryProvince, salaryRoundEntity} from './round.store.ts'
 import {
   isEmployeeRound,
+  listStartableSalaryRounds,
   roundBadge,
   roundCrumbs,
   roundName,
@@ -49,7 +50,6 @@ import {
   roundPath,
   roundsCrumb,
   roundsPath,
-  roundsThatCanBegin,
   salaryTablesPath,
 } from './round.ts'
 
@@ -63,7 +63,7 @@ const statementFields = {
 
 export function roundListRoutes(router: Routes, deps: Deps): void {
   const canEditRounds = (ability: Ctx['state']['caller']['ability']) => canSome(ability, 'edit', 'SalaryRound')
-  const list = plainList(deps, {
+  const list = defineSimpleListPage(deps, {
     path: roundsPath,
     messages: 'salaryRound',
     lead: 'salaryRound.lead',
@@ -94,18 +94,18 @@ export function roundListRoutes(router: Routes, deps: Deps): void {
     values: (_, ctx) => ({round: parseQueryParams(ctx).round}),
     widgets: (_, t) => ({
       round: {
-        options: roundsThatCanBegin(deps.clock.today()).map((it) => ({
+        options: listStartableSalaryRounds(deps.clock.today()).map((it) => ({
           value: roundOptionValue(it),
           label: roundName(it, t),
         })),
       },
     }),
     async questions({id}, {round}) {
-      const key = roundsThatCanBegin(deps.clock.today()).find((each) => roundOptionValue(each) === round)
-      return key && isEmployeeRound(key) ? listFirstRoundConfirmations(deps, {...key, unitId: id}) : []
+      const key = listStartableSalaryRounds(deps.clock.today()).find((each) => roundOptionValue(each) === round)
+      return key && isEmployeeRound(key) ? listFirstRoundRatingPrompts(deps, {...key, unitId: id}) : []
     },
     async run(tx, {id}, {round, postsDeclared, conductDeclared}) {
-      const key = roundsThatCanBegin(tx.today).find((each) => roundOptionValue(each) === round)
+      const key = listStartableSalaryRounds(tx.today).find((each) => roundOptionValue(each) === round)
       if (!key) throw invalidField('round', 'form.choiceUnknown')
       return beginSalaryRound(tx, deps, id, key, {
         postsDeclared,
@@ -199,7 +199,7 @@ export function roundRoutes(router: Routes, deps: Deps): void {
       const addedNames = added.map(({name}) => name).join(', ')
       return {
         ...(await page()),
-        ...changesPage(changes, translatorFor(ctx)),
+        ...salaryRoundChangesPage(changes, translatorFor(ctx)),
         addedNames,
         isOpen: round.state === 'open',
       }

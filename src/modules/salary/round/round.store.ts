@@ -12,7 +12,7 @@ import {
   withEvents,
 } from '#core'
 import {forbidden, readJson} from '#lib'
-import {hundredthsText} from '../increase.ts'
+import {formatHundredthsAsDecimal} from '../increase.ts'
 import type {SalaryRoundTable} from '../tables.ts'
 import {parseRoundGrades, roundName, roundPath} from './round.ts'
 
@@ -37,10 +37,10 @@ export const salaryPools = withEvents('salaryPool', {
   known: ['name'],
   as: {name: 'pool'},
   say: {
-    reservePercent: hundredthsText,
+    reservePercent: formatHundredthsAsDecimal,
     rates: (json) =>
       Object.entries(readJson<Record<string, number>>(json)).map(
-        ([cell, percent]) => `${cell} ${hundredthsText(percent)}%`,
+        ([cell, percent]) => `${cell} ${formatHundredthsAsDecimal(percent)}%`,
       ),
   },
 })
@@ -78,7 +78,7 @@ export async function dropRoundContent(db: Writer, roundId: string): Promise<voi
   await db.deleteFrom('salaryPool').where('roundId', '=', roundId).execute()
 }
 
-export async function roundsOfOrders(db: Reader, orderIds: string[]): Promise<Set<string>> {
+export async function findSalaryRoundsOfOrders(db: Reader, orderIds: string[]): Promise<Set<string>> {
   const rows = await readInBatches(orderIds, (batch) =>
     db.selectFrom('personnelOrder').select('salaryRoundId').where('id', 'in', batch),
   )
@@ -96,7 +96,7 @@ export const statesOfOrders = (db: Reader, ids: string[]) =>
   db.selectFrom('personnelOrder').select('state').where('id', 'in', ids).execute()
 
 /** Finds the previous round for the same staff category. */
-export const earlierRound = (db: Reader, {unitId, staffKind, effectiveOn}: SalaryRoundTable) =>
+export const findPreviousSalaryRound = (db: Reader, {unitId, staffKind, effectiveOn}: SalaryRoundTable) =>
   db
     .selectFrom('salaryRound')
     .selectAll()

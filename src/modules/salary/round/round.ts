@@ -8,7 +8,7 @@ export const roundsPath = '/personnel/salary-rounds'
 export const roundPath = (id: string): string => `${roundsPath}/${id}`
 export const poolPath = (roundId: string, id: string): string => `${roundPath(roundId)}/pools/${id}`
 export const salaryLinePath = (id: string): string => `${roundsPath}/results/${id}`
-export const publicationPath = (id: string): string => `${roundPath(id)}/publication/print`
+export const roundPublicationPrintPath = (id: string): string => `${roundPath(id)}/publication/print`
 export const amendmentsPath = `${roundsPath}/amendments`
 export const salaryRecheckJobName = 'salary.recheck'
 export const salaryTablesPath = `${roundsPath}/tables`
@@ -37,7 +37,7 @@ export const salaryRoundDates = (round: RoundKey) => ({
 })
 
 /** The rounds of the last two years whose payroll day has come, the latest first. */
-export function roundsThatCanBegin(today: Day): RoundKey[] {
+export function listStartableSalaryRounds(today: Day): RoundKey[] {
   const year = yearOf(today)
   return [year, year - 1, year - 2]
     .flatMap((each) => [
@@ -51,9 +51,10 @@ export function roundsThatCanBegin(today: Day): RoundKey[] {
 export const roundName = (round: RoundKey, t: Translate): string =>
   t(isEmployeeRound(round) ? 'salaryRound.nameOfEmployees' : 'salaryRound.name', {day: round.effectiveOn})
 
-export type Band = {grade: string; from: number}
+export type GradeScoreBand = {grade: string; from: number}
 
-export const parseRoundGrades = ({grades}: Pick<SalaryRoundTable, 'grades'>): Band[] => readJson<Band[]>(grades)
+export const parseRoundGrades = ({grades}: Pick<SalaryRoundTable, 'grades'>): GradeScoreBand[] =>
+  readJson<GradeScoreBand[]>(grades)
 
 const tones = {open: 'info', settled: 'attention', ordered: 'good'} as const satisfies Record<RoundState, string>
 

@@ -5,7 +5,7 @@ import type {FormToFixBreach, FormToFixBreachContext} from '#core/rules'
 import {loadAppraisalRoundsEndingOn} from '#modules/performance'
 import {findNextOrderIssuingForm, orderPath} from '#modules/personnel'
 import {loadSalaryLaw} from '../law.ts'
-import {poolsWithTotals} from '../round/read-round.ts'
+import {listSalaryPoolsWithTotals} from '../round/read-round.ts'
 import {roundById} from '../round/round.store.ts'
 import {
   poolPath,
@@ -63,7 +63,7 @@ async function budgetForm(
   context: FormToFixBreachContext,
 ): Promise<FormToFixBreach> {
   const {deps} = context
-  const pools = await poolsWithTotals(deps.db, round.id, await loadSalaryLaw(deps, deps.db, round))
+  const pools = await listSalaryPoolsWithTotals(deps.db, round.id, await loadSalaryLaw(deps, deps.db, round))
   const [pool] = pools
     .filter(({totals}) => totals.payroll > 0)
     .sort((one, other) => other.totals.used / other.totals.payroll - one.totals.used / one.totals.payroll)

@@ -1,7 +1,7 @@
 import {
   type Deps,
   type Reader,
-  type RecordBatch,
+  type RecordBatchSelector,
   type RecordedEvent,
   readInBatches,
   translator,
@@ -12,12 +12,17 @@ import {loadAppraisalRoundsEndingOn} from '#modules/performance'
 import {type Day, fullName} from '#thai'
 import {findOfficialsToRecheck, mayEventAffectSalaryResults} from '../amendment/amendment.store.ts'
 import {loadSalaryLaw} from '../law.ts'
-import {countUnsentLetters, issuedLetters, type NamedSalaryLine, selectLinesWithNames} from '../line/line.store.ts'
+import {
+  countUnsentLetters,
+  listIssuedSalaryLetters,
+  type SalaryLineWithNames,
+  selectLinesWithNames,
+} from '../line/line.store.ts'
 import {mergeSalaryEligibilityData, toEligibilityRuleFacts} from '../line/line.ts'
-import {isOrderedByProvince} from '../order/order.ts'
-import {readCurrentRecords} from '../order/recalculate.ts'
-import {orderedIncrease} from '../pool/pool.ts'
-import {poolsWithTotals} from '../round/read-round.ts'
+import {belongsInProvincialSalaryOrder} from '../order/order.ts'
+import {loadCurrentSalaryFactsLookup} from '../order/recalculate.ts'
+import {toIncreaseAmounts} from '../pool/pool.ts'
+import {listSalaryPoolsWithTotals} from '../round/read-round.ts'
 import {isEmployeeRound, roundName, salaryRoundDates} from '../round/round.ts'
 import {findSalaryTableOn} from '../table/salary-table.store.ts'
 import {findSalaryBase, parseSalaryBases, type SalaryBases} from '../table/salary-table.ts'
@@ -38,7 +43,7 @@ const inBaht = (amounts: Record<string, number | null | undefined>): Facts =>
     Object.entries(amounts).flatMap(([name, satang]) => (satang == null ? [] : [[name, satang / 100]])),
   )
 
-function lineFacts(line: NamedSalaryLine, round: SalaryRoundTable, bases: SalaryBases | undefined): Facts {
+function lineFacts(line: SalaryLineWithNames, round: SalaryRoundTable, bases: SalaryBases | undefined): Facts {
   const now = mergeSalaryEligibilityData(line, round)
   // The leave total that an agency reports cannot be lower than the sum of the approved leave forms. If it is, the sum
   // of the forms is used.
@@ -46,7 +51,7 @@ function lineFacts(line: NamedSalaryLine, round: SalaryRoundTable, bases: Salary
   const {base, ceiling} = line
   // A draft may build on the amendment of an earlier round, which is not in the personnel file yet.
   const salary = line.state === 'ordered' ? (now.salary ?? line.salary) : line.salary
-  const {percent, raised, specialPay} = orderedIncrease(line)
+  const {percent, raised, specialPay} = toIncreaseAmounts(line)
   const after = line.salary === null ? null : line.salary + raised
   const conditions = {
     ...toEligibilityRuleFacts(now, round),
@@ -71,18 +76,22 @@ function lineFacts(line: NamedSalaryLine, round: SalaryRoundTable, bases: Salary
 async function refreshRecords(
   db: Reader,
   round: SalaryRoundTable,
-  lines: NamedSalaryLine[],
-  which: RecordBatch,
+  lines: SalaryLineWithNames[],
+  which: RecordBatchSelector,
 ): Promise<void> {
   const stale = lines.filter(
     ({roundId, state, toAmend}) => roundId === round.id && ('ids' in which || state === 'drafted' || toAmend !== null),
   )
   if (stale.length === 0) return
-  const currentRecord = await readCurrentRecords(db, round, stale)
+  const currentRecord = await loadCurrentSalaryFactsLookup(db, round, stale)
   for (const line of stale) line.recorded = currentRecord(line)
 }
 
-export async function loadLineRuleRecords({db}: Deps, staffKind: string, which: RecordBatch): Promise<RuleRecord[]> {
+export async function loadLineRuleRecords(
+  {db}: Deps,
+  staffKind: string,
+  which: RecordBatchSelector,
+): Promise<RuleRecord[]> {
   const rounds = await settledRounds(db).where('staffKind', '=', staffKind).execute()
   if (rounds.length === 0) return []
   const idsOfRounds = rounds.map(({id}) => id)
@@ -92,7 +101,7 @@ export async function loadLineRuleRecords({db}: Deps, staffKind: string, which: 
       withoutIndex(and([eb('roundId', 'in', idsOfRounds), eb('salaryLine.state', 'in', ['drafted', 'ordered'])])),
     )
     .orderBy('salaryLine.id')
-  const lines: NamedSalaryLine[] =
+  const lines: SalaryLineWithNames[] =
     'ids' in which
       ? await readInBatches(which.ids, (batch) => query.where('salaryLine.id', 'in', batch))
       : await query
@@ -109,7 +118,7 @@ export async function loadLineRuleRecords({db}: Deps, staffKind: string, which: 
     const round = rounds.find(({id}) => id === line.roundId)
     if (!round) return []
     // an amendment may take somebody out of the round
-    const facts = isOrderedByProvince(line) ? lineFacts(line, round, tables.get(round.id)) : {percent: 0}
+    const facts = belongsInProvincialSalaryOrder(line) ? lineFacts(line, round, tables.get(round.id)) : {percent: 0}
     // The province is responsible for ordering the increase, wherever the official works.
     const owedBy = {unitId: round.unitId}
     return {id: line.id, unitId: line.unitId, owedBy, label: `${fullName(line)} ${roundName(round, t)}`, facts}
@@ -118,7 +127,7 @@ export async function loadLineRuleRecords({db}: Deps, staffKind: string, which: 
 
 export async function loadRoundRuleRecords(
   deps: Deps,
-  which: RecordBatch,
+  which: RecordBatchSelector,
   on: Day | null = null,
 ): Promise<RuleRecord[]> {
   const {db} = deps
@@ -129,7 +138,7 @@ export async function loadRoundRuleRecords(
       : all.filter(({id}) => id > (which.after ?? '')).slice(0, which.limit)
   const records: RuleRecord[] = []
   for (const round of rounds) {
-    const pools = await poolsWithTotals(db, round.id, await loadSalaryLaw(deps, db, round))
+    const pools = await listSalaryPoolsWithTotals(db, round.id, await loadSalaryLaw(deps, db, round))
     // each pool has a budget of its own, so the round is judged by the one that uses most
     const used = pools.map(({totals: {used, payroll}}) => (payroll === 0 ? 0 : Math.ceil((used * 1e6) / payroll) / 1e4))
     const {main} = await loadAppraisalRoundsEndingOn(db, round.unitId, round.staffKind, salaryRoundDates(round).to)
@@ -146,7 +155,7 @@ export async function loadRoundRuleRecords(
       resultsPublishedOn: publishedOn && namesOn && (publishedOn > namesOn ? publishedOn : namesOn),
       lettersUnsent: await countUnsentLetters(db, round.id),
     }
-    const letters = isEmployeeRound(round) ? [] : await issuedLetters(db, round.id)
+    const letters = isEmployeeRound(round) ? [] : await listIssuedSalaryLetters(db, round.id)
     const occurrences = {[notificationRule]: listSalaryLetterObligations(letters, on)}
     records.push({id: round.id, unitId: round.unitId, label: roundName(round, t), facts, occurrences})
   }

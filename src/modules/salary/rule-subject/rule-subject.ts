@@ -1,7 +1,7 @@
 // The salary facts for the compliance rules. A result is checked once it is in a draft order; before that, the round's
 // own page shows any problems.
 import {can} from '#core'
-import type {Fact, RuleSubject, RuleTerm, Subject} from '#core/rules'
+import type {Fact, RuleFunctionDefinition, RuleSubject, Subject} from '#core/rules'
 import {personnelTypeFact} from '#modules/personnel'
 import {salarySourceSubjects} from '../amendment/amendment.store.ts'
 import {calculateIncrease, type Increase} from '../increase.ts'
@@ -25,7 +25,10 @@ const fact = {from: 'fact', type: 'number'} as const
  * Builds a rule term that calculates one part of an increase. The rules use baht, so amounts are converted to and from
  * satang.
  */
-const partOfIncrease = (part: keyof Increase, words: RuleTerm['words'] & object): RuleTerm => ({
+const partOfIncrease = (
+  part: keyof Increase,
+  words: RuleFunctionDefinition['words'] & object,
+): RuleFunctionDefinition => ({
   gives: 'number',
   params: {base: fact, percent: fact, salary: fact, ceiling: fact, step: {from: 'parameter', type: 'int'}},
   words,

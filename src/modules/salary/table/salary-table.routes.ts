@@ -1,7 +1,7 @@
 import {canSome, type Deps, type Tx} from '#core'
 import {invalidField, type Message, type Problem} from '#lib'
 import {checkSalaryPlausibility, lockProvince} from '#modules/personnel'
-import {listRoutes, plainList} from '#services/lists'
+import {defineSimpleListPage, listRoutes} from '#services/lists'
 import {endOfTime, formatDay} from '#thai'
 import {type Ctx, field, formGroup, type Input, loadById, type Routes, rowField, type ShownForm, wantsJson} from '#web'
 import {buildFieldError} from '#web/fields'
@@ -112,7 +112,7 @@ async function buildGridModel(_: object, {page}: ShownForm) {
 }
 
 export function salaryTableRoutes(router: Routes, deps: Deps): void {
-  const list = plainList(deps, {
+  const list = defineSimpleListPage(deps, {
     path: salaryTablesPath,
     messages: 'salaryTable',
     lead: 'salaryTable.lead',

@@ -19,14 +19,14 @@ export async function createAccount(tx: Tx, input: NewAccountInput, id: string =
   tx.require('create', 'Account', {id, ...input})
   await assertOfficialAvailable(tx, input.officialId)
   const name = (await findOfficialName(tx.db, input.officialId)) ?? input.name
-  return writeAccount(tx, {...input, name}, id, {alerts: input.officialId !== null})
+  return insertAccountWithAuditEvent(tx, {...input, name}, id, {alerts: input.officialId !== null})
 }
 
 const findOfficialName = async (db: Reader, officialId: string | null) =>
   officialId === null ? undefined : (await personById(db, officialId))?.name
 
 /** Stores a new account with its audit event. The caller must check the permission. */
-export async function writeAccount(
+export async function insertAccountWithAuditEvent(
   tx: Tx,
   input: NewAccountInput,
   id: string = newId(),

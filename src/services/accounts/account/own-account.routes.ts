@@ -3,11 +3,11 @@ import {newId, notFound, orNotFound} from '#lib'
 import {
   buildTranslatedOptions,
   type Ctx,
-  callerWithSubmission,
   fact,
   field,
   formGroup,
   formModel,
+  getCallerWithSubmissionId,
   loadRecordPanels,
   pageHead,
   type Routes,
@@ -42,7 +42,7 @@ export function ownAccountRoutes(router: Routes, deps: Deps): void {
     postTo: '/account',
     fields: {lang: newAccountFields.lang},
     async handle({id}, {lang}, {ctx}) {
-      await transact(deps, callerWithSubmission(ctx), (tx) => chooseLanguage(tx, id, lang).then(() => '/account'))
+      await transact(deps, getCallerWithSubmissionId(ctx), (tx) => chooseLanguage(tx, id, lang).then(() => '/account'))
       ctx.state.lang = lang
       setLangCookie(ctx, null)
     },
@@ -72,7 +72,7 @@ export function ownAccountRoutes(router: Routes, deps: Deps): void {
     async handle({id: accountId, sessionId}, {oldPassword, password}, {ctx}) {
       const change = {accountId, sessionId, oldPassword, password}
       const marks = await withRetryAfter(ctx, () =>
-        changePassword(deps, callerWithSubmission(ctx), change, readBrowserInfo(ctx).marks),
+        changePassword(deps, getCallerWithSubmissionId(ctx), change, readBrowserInfo(ctx).marks),
       )
       setKnownDeviceCookie(ctx, deps.config, marks)
     },

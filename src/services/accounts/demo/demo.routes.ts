@@ -3,7 +3,7 @@ import {notFound} from '#lib'
 import {type Ctx, chosenLang, formGroup, listTours, type Routes, setLangCookie, tourStepPath} from '#web'
 import {findAccountWithPasswordHash} from '../account/account.store.ts'
 import {readBrowserInfo, setSignInCookies} from '../session/session-cookie.ts'
-import {buildOwnerCaller, startSession} from '../sign-in/sign-in.actions.ts'
+import {buildNewlyAuthenticatedCaller, startSession} from '../sign-in/sign-in.actions.ts'
 import {toSafeRedirectPath} from '../sign-in/sign-in.ts'
 import {listDemoAccounts} from './demo.store.ts'
 
@@ -26,7 +26,7 @@ export function demoRoutes(router: Routes, deps: Deps): void {
 async function signInAs(ctx: Ctx, deps: Deps, accountName: string): Promise<void> {
   const account = await findAccountWithPasswordHash(deps.db, accountName)
   if (!account || account.closedAt) throw notFound()
-  const signed = await transact(deps, buildOwnerCaller(ctx.state.caller, account), (tx) =>
+  const signed = await transact(deps, buildNewlyAuthenticatedCaller(ctx.state.caller, account), (tx) =>
     startSession(deps, tx, account, readBrowserInfo(ctx), {gated: false}),
   )
   setSignInCookies(ctx, deps.config, signed)

@@ -1,7 +1,7 @@
 import {type Deps, hasRole, type Role, type Tx, translator} from '#core'
 import {conflict, isMailAddress} from '#lib'
 import {buildAbsoluteMailUrl, queueMail} from '#services/mail'
-import {writeAccount} from '../account/account.actions.ts'
+import {insertAccountWithAuditEvent} from '../account/account.actions.ts'
 import {type CreatedPasswordLink, writePasswordLink} from '../link/account-link.actions.ts'
 import {passwordLinkExpiry} from '../link/account-link.ts'
 import {grantRole} from '../role-grant/role-grant.actions.ts'
@@ -47,7 +47,7 @@ export async function inviteOfficials(
     const accountName = person.accountName ?? generateAccountName(person.email, taken)
     taken.add(accountName)
     const account = {accountName, name: person.name, officialId: person.id, lang: 'th' as const}
-    const accountId = person.accountId ?? (await writeAccount(tx, account))
+    const accountId = person.accountId ?? (await insertAccountWithAuditEvent(tx, account))
     const link =
       person.state === 'used'
         ? null

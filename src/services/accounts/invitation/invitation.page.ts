@@ -1,6 +1,6 @@
 import {type Deps, signOnProvider, translator} from '#core'
 import {qrPicture} from '#lib'
-import {type Ctx, pageHead, readPageOffset, rowField, type ShownForm, tickPage, translatorFor} from '#web'
+import {buildCheckboxListPage, type Ctx, pageHead, readPageOffset, rowField, type ShownForm, translatorFor} from '#web'
 import {getPublicBaseUrl} from '../link/account-link.page.ts'
 import type {InvitationResult} from './invitation.actions.ts'
 import {type InvitationOffice, type Invitee, invitationsPath, type OfficeInviteeCounts} from './invitation.ts'
@@ -54,7 +54,7 @@ export function inviteesPage(ctx: Ctx, {office, unused}: OfficeInviteeCounts, pe
     none: t('invitation.none'),
     act: {verb: t('invitation.form.offices.submit'), total: unused},
   }
-  return tickPage(place, rows, before, shown, t)
+  return buildCheckboxListPage(place, rows, before, shown, t)
 }
 
 /**

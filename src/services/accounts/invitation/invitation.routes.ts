@@ -2,7 +2,9 @@ import {can, canSome, type Deps, type Role} from '#core'
 import {forbidden, invalid, orNotFound, type Problem, pluckIds} from '#lib'
 import {isMailEnabled} from '#services/mail'
 import {
+  bulkSelectionFields,
   type Ctx,
+  checkboxListPageSize,
   field,
   formGroup,
   type Routes,
@@ -10,8 +12,6 @@ import {
   requireSelectedRows,
   rowField,
   show,
-  tickFields,
-  tickPageSize,
   toRowSelection,
   validateRowSelection,
   wantsJson,
@@ -23,7 +23,7 @@ import {type InvitationResult, inviteOfficials, type SelectedInvitee} from './in
 import {invitationOfficesPage, invitationSlipsPage, inviteesPage} from './invitation.page.ts'
 import {
   countInviteesByOffice,
-  type Inviter,
+  type InviterContext,
   listInvitationOffices,
   listInvitees,
   suggestOfficeHeads,
@@ -65,7 +65,7 @@ const officeRows = (offices: readonly OfficeInviteeCounts[], withRoles: boolean)
  * Lists each office's officials as options for its head and contact fields. API clients choose one of these ids,
  * whereas browser users type a name.
  */
-async function personOptions(inviter: Inviter, offices: readonly OfficeInviteeCounts[]) {
+async function personOptions(inviter: InviterContext, offices: readonly OfficeInviteeCounts[]) {
   const widgets = []
   for (const {office} of offices) {
     const people = await listInvitees(inviter, office)
@@ -106,7 +106,7 @@ const formatNameWithPosition = ({name, positionNumber}: Pick<OfficialNameMatch, 
  * errors for unknown or ambiguous names.
  */
 async function resolveHeadsAndContacts(
-  inviter: Inviter,
+  inviter: InviterContext,
   offices: readonly OfficeInviteeCounts[],
   choice: Partial<Choice>,
 ) {
@@ -140,7 +140,7 @@ async function resolveHeadsAndContacts(
 }
 
 async function listSelectedInvitees(
-  inviter: Inviter,
+  inviter: InviterContext,
   offices: readonly OfficeInviteeCounts[],
   choice: Choice,
 ): Promise<SelectedInvitee[]> {
@@ -167,7 +167,7 @@ function requireOfficeCounts(offices: readonly OfficeInviteeCounts[], id: string
  * officials of one office.
  */
 export function invitationRoutes(router: Routes, deps: Deps): void {
-  const inviter = (ctx: Ctx): Inviter => ({db: deps.db, caller: ctx.state.caller, now: deps.clock.now()})
+  const inviter = (ctx: Ctx): InviterContext => ({db: deps.db, caller: ctx.state.caller, now: deps.clock.now()})
   async function load(ctx: Ctx) {
     if (!canSome(ctx.state.caller.ability, 'make', 'Invitation')) throw forbidden()
     const offices = (await listInvitationOffices(deps.db)).filter(({id}) => !ctx.params.id || id === ctx.params.id)
@@ -211,12 +211,12 @@ export function invitationRoutes(router: Routes, deps: Deps): void {
   form('people', {
     path: `${invitationsPath}/:id`,
     load: async (ctx) => requireOfficeCounts(await load(ctx), ctx.params.id),
-    fields: {...tickFields, delivery},
+    fields: {...bulkSelectionFields, delivery},
     adapt: byMail,
     suggest: () => ({delivery: 'slips'}),
     view: 'ticks',
     async model(staff, shown, ctx) {
-      const page = {offset: readPageOffset(ctx), limit: tickPageSize + 1}
+      const page = {offset: readPageOffset(ctx), limit: checkboxListPageSize + 1}
       return inviteesPage(ctx, staff, await listInvitees(inviter(ctx), staff.office, {page}), shown)
     },
     check: validateRowSelection,

@@ -40,13 +40,13 @@ export async function listInvitationOffices(db: Reader): Promise<InvitationOffic
     .sort((a, b) => compareThaiText(a.name, b.name))
 }
 
-export type Inviter = {db: Reader; caller: Caller; now: string}
+export type InviterContext = {db: Reader; caller: Caller; now: string}
 
 /** Builds a query for the officials of these units whom the caller may invite, excluding the caller. */
-const selectInvitable = (inviter: Inviter, unitIds: string[]) =>
+const selectInvitable = (inviter: InviterContext, unitIds: string[]) =>
   selectOfficialsInScope(inviter, unitIds).where('id', '<>', inviter.caller.actor.officialId ?? '')
 
-function selectOfficialsInScope({db, caller: {ability}, now}: Inviter, unitIds: string[]) {
+function selectOfficialsInScope({db, caller: {ability}, now}: InviterContext, unitIds: string[]) {
   const empowered = db.selectFrom('roleGrant').select('accountId').union(db.selectFrom('mandate').select('accountId'))
   const invited = db
     .selectFrom('accountLink')
@@ -80,7 +80,7 @@ function selectOfficialsInScope({db, caller: {ability}, now}: Inviter, unitIds: 
  * is replaced by the time of the most recent expiry. The results are the same, and the cache key stays constant until
  * another link expires.
  */
-async function rewindToLastLinkExpiry({db, caller, now}: Inviter): Promise<Inviter> {
+async function rewindToLastLinkExpiry({db, caller, now}: InviterContext): Promise<InviterContext> {
   const expired = await db
     .selectFrom('accountLink')
     .select(({fn}) => fn.max('expiresAt').as('at'))
@@ -91,7 +91,7 @@ async function rewindToLastLinkExpiry({db, caller, now}: Inviter): Promise<Invit
 
 /** Counts the officials whom the caller may invite in each office. Offices without any are omitted. */
 export async function countInviteesByOffice(
-  inviter: Inviter,
+  inviter: InviterContext,
   offices: InvitationOffice[],
 ): Promise<OfficeInviteeCounts[]> {
   const {db, caller} = inviter
@@ -123,7 +123,7 @@ export async function countInviteesByOffice(
  * given ids.
  */
 export async function listInvitees(
-  inviter: Inviter,
+  inviter: InviterContext,
   office: InvitationOffice,
   {page, ids}: {page?: {offset: number; limit: number}; ids?: string[]} = {},
 ): Promise<Invitee[]> {
@@ -142,7 +142,7 @@ export async function listInvitees(
  * officials who still need a password setup link are suggested, because a new link would invalidate an invitation that
  * was already printed.
  */
-export async function suggestOfficeHeads(inviter: Inviter, offices: InvitationOffice[]) {
+export async function suggestOfficeHeads(inviter: InviterContext, offices: InvitationOffice[]) {
   const soleHeads = selectInvitable(await rewindToLastLinkExpiry(inviter), pluckIds(offices))
     .select(({fn}) => fn.min<string>('id').as('id'))
     .where('positionType', 'in', managerialPositionTypes)

@@ -2,14 +2,14 @@ import type {Role, Tx} from '#core'
 import {conflict, forbidden, hashToken, newId, newToken, orNotFound} from '#lib'
 import {overseerRoles} from '#services/alerts'
 import {accountById, findVisibleAccount} from '../account/account.store.ts'
-import {secondPersonRoles} from '../role-grant/role-grant.ts'
+import {grantConfirmerRoles} from '../role-grant/role-grant.ts'
 import {hasPeerConfirmer, listAccountPrivileges} from '../second-person/peer-scope.store.ts'
 import {listUnexpiredRoles} from '../second-person/second-person.store.ts'
 import {
   assertHumanActor,
   buildAccessGainAlert,
   type ConfirmationOverride,
-  checkConfirmer,
+  checkSecondApproverEligibility,
   decideConfirmationRequirement,
   hasAvailableSecondApprover,
 } from '../second-person/second-person.ts'
@@ -61,7 +61,7 @@ export async function writePasswordLink(
 ): Promise<CreatedPasswordLink> {
   const token = newToken()
   const link = {
-    ...(await determineRecoveryConfirmer(tx, accountId, options)),
+    ...(await getAccountRecoveryApprovalRequirement(tx, accountId, options)),
     ...newLink(tx, accountId, token),
     expiresAt,
   }
@@ -92,7 +92,7 @@ const newLink = (tx: Tx, accountId: string, token: string) => ({
  * Determines whether recovering access to this account needs a second person's confirmation, and which role may give
  * it.
  */
-export async function determineRecoveryConfirmer(
+export async function getAccountRecoveryApprovalRequirement(
   tx: Tx,
   accountId: string,
   override: ConfirmationOverride,
@@ -108,7 +108,7 @@ export async function determineRecoveryConfirmer(
     (confirmRole !== null && (await hasPeerWith(confirmRole)))
   // If no usual confirmer exists, as for the only oversight officer, an HR officer may confirm.
   const byOfficer =
-    !hasUsual && roles.some((role) => secondPersonRoles.includes(role)) && (await hasPeerWith('hr-officer'))
+    !hasUsual && roles.some((role) => grantConfirmerRoles.includes(role)) && (await hasPeerWith('hr-officer'))
   return {
     ...(await decideConfirmationRequirement(tx, hasUsual || byOfficer, override)),
     confirmRole: byOfficer ? 'hr-officer' : confirmRole,
@@ -128,7 +128,7 @@ export async function confirmPasswordLink(tx: Tx, id: string, {version}: {versio
   const {accountId} = await requireConfirmableLink(tx, id)
   const confirmed = {confirmedBy: tx.actor.accountId, confirmedAt: tx.now, expiresAt: passwordLinkExpiry(tx.now)}
   if (!(await updatePasswordLink(tx.db, {id, version}, confirmed))) throw conflict('refusal.changed')
-  const alert = await checkConfirmer(tx, accountId, 'identity.link.reset')
+  const alert = await checkSecondApproverEligibility(tx, accountId, 'identity.link.reset')
   tx.record({type: 'identity.account.link-confirmed', subject: 'Account', subjectId: accountId, alert})
 }
 

@@ -1,7 +1,7 @@
 // All queries on `account_link`. It holds only hashes of tokens.
 import {type Ability, cachedQuery, createRowPrecheck, type Reader, type SqlCondition, visible, type Writer} from '#core'
 import {type Clock, hashToken} from '#lib'
-import {filterRecoveriesInScope, requireRecoveryInScope} from '../second-person/peer-scope.store.ts'
+import {filterAccountRecoveriesInScope, requireAccountRecoveryInScope} from '../second-person/peer-scope.store.ts'
 import type {AccountLinkTable} from '../tables.ts'
 
 /** Finds the password setup link for a token, if its account is open. */
@@ -29,7 +29,7 @@ export const listOpenPasswordLinks = (db: Reader, accountId: string, now: string
 
 /**
  * Loads a password setup link for the user who is to confirm it.
- * @throws Refusal as `requireRecoveryInScope` does
+ * @throws Refusal as `requireAccountRecoveryInScope` does
  */
 export async function loadPasswordLink(db: Reader, ability: Ability, id: string, today: string) {
   const link = await db
@@ -38,7 +38,7 @@ export async function loadPasswordLink(db: Reader, ability: Ability, id: string,
     .where('id', '=', id)
     .where(visible(ability, 'read', 'AccountLink', 'accountLink'))
     .executeTakeFirst()
-  return requireRecoveryInScope(db, ability, link, today)
+  return requireAccountRecoveryInScope(db, ability, link, today)
 }
 
 const selectUnconfirmedLinks = cachedQuery((db: Reader, {rows, now}: {rows: SqlCondition; now: string}) =>
@@ -65,7 +65,7 @@ export async function listPasswordLinksToConfirm(db: Reader, ability: Ability, c
   const now = clock.now()
   if (!(await hasUnconfirmed(db, ability.rulesFor('confirm', 'AccountLink'), now.slice(0, 10)))) return []
   const rows = await selectUnconfirmedLinks(db, {rows: visible(ability, 'confirm', 'AccountLink', 'accountLink'), now})
-  return filterRecoveriesInScope(db, ability, rows, clock.today())
+  return filterAccountRecoveriesInScope(db, ability, rows, clock.today())
 }
 
 export const insertPasswordLink = (db: Writer, link: AccountLinkTable) =>

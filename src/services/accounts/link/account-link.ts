@@ -1,6 +1,6 @@
 // A one-time link: whoever has it can set the account's password, once and for a limited time.
 import type {Role} from '#core'
-import {addMs, clockDriftMs, dayMs} from '#lib'
+import {addMs, dayMs, maxBackwardClockJumpMs} from '#lib'
 import {isPrivilegedRole, isSingleRecordRole} from '../role-grant/role-grant.ts'
 import type {AccountLinkTable} from '../tables.ts'
 
@@ -24,7 +24,8 @@ export function passwordLinkState(link: LinkTimestamps, now: string): PasswordLi
   if (link.endedAt !== null) return 'ended'
   // A link dated in the future also counts as expired. It was created while the clock was ahead, and would otherwise
   // last too long.
-  if (link.expiresAt <= now || (link.confirmedAt ?? link.createdAt) > addMs(now, clockDriftMs)) return 'expired'
+  if (link.expiresAt <= now || (link.confirmedAt ?? link.createdAt) > addMs(now, maxBackwardClockJumpMs))
+    return 'expired'
   return link.awaitsSecond === 1 && link.confirmedAt === null ? 'waiting' : 'open'
 }
 

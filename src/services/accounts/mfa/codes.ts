@@ -1,7 +1,7 @@
 // The codes that people type: six digits from an app (RFC 6238), or a recovery code from paper.
 import {hash, randomInt} from 'node:crypto'
 import {Secret, TOTP} from 'otpauth'
-import {blindIndex, type Keys, seal, unseal} from '#lib'
+import {blindIndex, decryptFieldText, encryptFieldText, type Keys} from '#lib'
 import {arabicDigits, cleanText} from '#thai'
 import type {MfaSession} from './mfa.store.ts'
 import type {AccountFactor} from './tables.ts'
@@ -40,7 +40,8 @@ export function findTotpStep(key: string, code: string, now: string): number | n
   return off === null ? null : Math.floor(timestamp / stepMs) + off
 }
 
-export const encryptTotpKey = (keys: Keys, accountId: string, key: string) => seal(keys, `factor.app ${accountId}`, key)
+export const encryptTotpKey = (keys: Keys, accountId: string, key: string) =>
+  encryptFieldText(keys, `factor.app ${accountId}`, key)
 
 /**
  * Decrypts an authenticator app's TOTP key. Returns null if the installation's encryption keys have been lost and
@@ -48,7 +49,7 @@ export const encryptTotpKey = (keys: Keys, accountId: string, key: string) => se
  */
 export function decryptTotpKey(keys: Keys, {accountId, secretSealed}: AccountFactor): string | null {
   try {
-    return unseal(keys, `factor.app ${accountId}`, secretSealed ?? '')
+    return decryptFieldText(keys, `factor.app ${accountId}`, secretSealed ?? '')
   } catch {
     return null
   }

@@ -2,10 +2,10 @@
 
 import type {Deps} from '#core'
 import {conflict, Refusal} from '#lib'
-import {type Ctx, callerWithSubmission, show, translatorFor} from '#web'
+import {type Ctx, getCallerWithSubmissionId, show, translatorFor} from '#web'
 import {accountById} from '../account/account.store.ts'
 import {getPublicBaseUrl} from '../link/account-link.page.ts'
-import {buildOwnerCaller} from '../sign-in/sign-in.actions.ts'
+import {buildNewlyAuthenticatedCaller} from '../sign-in/sign-in.actions.ts'
 import {toSafeRedirectPath} from '../sign-in/sign-in.ts'
 import {canChangeFactors} from './mfa.actions.ts'
 import {listAccountFactors, sessionById} from './mfa.store.ts'
@@ -28,7 +28,7 @@ export async function loadMfaContext(ctx: Ctx, deps: Deps) {
     factors,
     atGate: session.awaitsSecond === 1,
     isFresh: canChangeFactors(session, factors, deps.clock.now()),
-    caller: buildOwnerCaller(callerWithSubmission(ctx), owner),
+    caller: buildNewlyAuthenticatedCaller(getCallerWithSubmissionId(ctx), owner),
     asking: buildPasskeyChallenge(getPublicBaseUrl(ctx, deps), deps.keys, session),
     to: toSafeRedirectPath(body.to ?? ctx.query.to),
   }

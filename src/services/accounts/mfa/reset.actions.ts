@@ -5,9 +5,13 @@ import {type Deps, type Tx, translator} from '#core'
 import {conflict, forbidden, newId, orNotFound} from '#lib'
 import {buildAbsoluteMailUrl, queueMail} from '#services/mail'
 import {accountById, findVisibleAccount} from '../account/account.store.ts'
-import {buildAccountAccessAlert, determineRecoveryConfirmer} from '../link/account-link.actions.ts'
+import {buildAccountAccessAlert, getAccountRecoveryApprovalRequirement} from '../link/account-link.actions.ts'
 import {passwordLinkExpiry, passwordLinkState} from '../link/account-link.ts'
-import {assertHumanActor, type ConfirmationOverride, checkConfirmer} from '../second-person/second-person.ts'
+import {
+  assertHumanActor,
+  type ConfirmationOverride,
+  checkSecondApproverEligibility,
+} from '../second-person/second-person.ts'
 import {endAccountSessions} from '../session/session.store.ts'
 import {lockAccountFactors, removeFactors} from './mfa.store.ts'
 import {mfaPaths} from './mfa.ts'
@@ -31,7 +35,7 @@ export async function resetSecondFactors(
   tx.require('link', 'Account', account)
   if (account.closedAt !== null) throw conflict('identity.account.closedAlready')
   if ((await lockAccountFactors(tx.db, accountId)).length === 0) throw conflict('factor.problem.none')
-  const second = await determineRecoveryConfirmer(tx, accountId, override)
+  const second = await getAccountRecoveryApprovalRequirement(tx, accountId, override)
   const earlier = await findPendingFactorReset(tx.db, accountId, tx.now)
   if (earlier && second.waived !== 'console') throw conflict('factor.problem.waitsAlready')
   if (earlier) await updatePendingFactorReset(tx.db, earlier.id, {endedAt: tx.now})
@@ -49,7 +53,7 @@ export async function resetSecondFactors(
 
 async function applyReset(deps: Deps, tx: Tx, {accountId, reason, waived, awaitsSecond}: FactorReset): Promise<void> {
   const alert = awaitsSecond
-    ? await checkConfirmer(tx, accountId, 'identity.alert.factorReset')
+    ? await checkSecondApproverEligibility(tx, accountId, 'identity.alert.factorReset')
     : await buildAccountAccessAlert(tx, accountId, 'identity.alert.factor')
   await lockAccountFactors(tx.db, accountId)
   await removeFactors(tx.db, accountId)

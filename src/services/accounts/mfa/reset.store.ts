@@ -1,7 +1,7 @@
 // All queries on `account_factor_reset`.
 import {type Ability, cachedQuery, createRowPrecheck, type Reader, type SqlCondition, visible, type Writer} from '#core'
 import {addMs, type Clock, dayMs} from '#lib'
-import {filterRecoveriesInScope, requireRecoveryInScope} from '../second-person/peer-scope.store.ts'
+import {filterAccountRecoveriesInScope, requireAccountRecoveryInScope} from '../second-person/peer-scope.store.ts'
 import type {FactorReset} from './tables.ts'
 
 /**
@@ -39,19 +39,19 @@ export async function listFactorResetsToConfirm(db: Reader, ability: Ability, cl
   const now = clock.now()
   if (!(await hasUnconfirmed(db, ability.rulesFor('confirm', 'AccountLink'), now.slice(0, 10)))) return []
   const rows = await unconfirmed(db, {rows: visible(ability, 'confirm', 'AccountLink', 'accountFactorReset'), now})
-  return filterRecoveriesInScope(db, ability, rows, clock.today())
+  return filterAccountRecoveriesInScope(db, ability, rows, clock.today())
 }
 
 /**
  * Loads a second-factor reset for the user who is to confirm it.
- * @throws Refusal as `requireRecoveryInScope` does
+ * @throws Refusal as `requireAccountRecoveryInScope` does
  */
 export async function loadFactorReset(db: Reader, ability: Ability, id: string, today: string) {
   const reset = await resets(db)
     .where('id', '=', id)
     .where(visible(ability, 'read', 'AccountLink', 'accountFactorReset'))
     .executeTakeFirst()
-  return requireRecoveryInScope(db, ability, reset, today)
+  return requireAccountRecoveryInScope(db, ability, reset, today)
 }
 
 /** Resets that the owner has not seen yet, or first saw within `shownDays`. */

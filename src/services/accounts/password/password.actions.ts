@@ -7,7 +7,7 @@ import {endAccountSessions} from '../session/session.store.ts'
 import {addAccountToKnownDeviceCookie} from '../sign-in/known-device.ts'
 import {
   type BrowserInfo,
-  buildOwnerCaller,
+  buildNewlyAuthenticatedCaller,
   buildRateLimitKey,
   type SignInResult,
   startSession,
@@ -45,7 +45,7 @@ export async function setPasswordByLink(
   const link = await requireUsablePasswordLink(deps, token)
   const passwordHash = await hashPassword(password)
   const owner = {id: link.accountId, name: link.name, officialId: link.officialId, passwordHash}
-  return transact(deps, buildOwnerCaller(caller, owner), async (tx) => {
+  return transact(deps, buildNewlyAuthenticatedCaller(caller, owner), async (tx) => {
     if (!(await markPasswordLinkUsed(tx.db, link.id, tx.now))) throw unusablePasswordLinkRefusal()
     await updateOwnAccount(tx.db, owner.id, {passwordHash})
     await endAccountSessions(tx.db, owner.id)

@@ -15,7 +15,7 @@ import {
   type ConfirmationOverride,
   type ConfirmationRequirement,
   canRefuseGrant,
-  checkConfirmer,
+  checkSecondApproverEligibility,
   decideConfirmationRequirement,
   hasAvailableSecondApprover,
 } from '../second-person/second-person.ts'
@@ -31,13 +31,13 @@ import {
 import {
   findUncoveredPeriods,
   getGrantEndDate,
+  grantConfirmerRoles,
   grantPeriodsOverlap,
   grantState,
   isPrivilegedRole,
   isSingleRecordRole,
   type NewGrant,
   protectedRoles,
-  secondPersonRoles,
   validateGrantEndDate,
 } from './role-grant.ts'
 
@@ -82,7 +82,7 @@ export async function grantRole(tx: Tx, accountId: string, grant: NewGrant, how:
  * the signed appointment order, or another user with the same role.
  */
 const hasConfirmer = async (tx: Tx, accountId: string, grant: NewGrant): Promise<boolean> =>
-  (await hasAvailableSecondApprover(tx, secondPersonRoles, accountId)) ||
+  (await hasAvailableSecondApprover(tx, grantConfirmerRoles, accountId)) ||
   hasPeerConfirmer(tx, grant.role, [grant], accountId)
 
 /**
@@ -154,7 +154,7 @@ export const hasSameRoleAndScope = (grant: RoleAndScope, {role, scopeKind, scope
   grant.role === role && grant.scopeKind === scopeKind && grant.scopeId === scopeId
 
 /** Ends all of an account's grants over one record, from now on. */
-export async function endGrantsOverRecord(
+export async function endRecordScopedGrants(
   tx: Tx,
   accountId: string,
   over: RoleAndScope,
@@ -208,7 +208,7 @@ export async function confirmGrant(
   if (grantState(grant, tx.today) !== 'waiting') throw conflict('identity.grant.notWaiting')
   tx.require(how, 'RoleGrant', grant)
   const confirmed = {confirmedBy: tx.actor.accountId, confirmedAt: tx.now}
-  const alert = await checkConfirmer(tx, grant.accountId, `role.${grant.role}`)
+  const alert = await checkSecondApproverEligibility(tx, grant.accountId, `role.${grant.role}`)
   await applyGrantChange(tx, {...grant, version}, confirmed, 'confirmed', {alert})
 }
 
@@ -361,7 +361,11 @@ export async function revokeGrantsForEndedDuty(
  * Ends an account's password setup links before a role or mandate is restored. Returns false if a link was used after
  * `sinceEventId`, because the account may then have changed owner without a second person's confirmation.
  */
-export async function secureAccountBeforeRestore(tx: Tx, accountId: string, sinceEventId: string): Promise<boolean> {
+export async function secureAccountBeforeRoleRestore(
+  tx: Tx,
+  accountId: string,
+  sinceEventId: string,
+): Promise<boolean> {
   if (await wasPasswordLinkUsedAfter(tx.db, accountId, sinceEventId)) return false
   await revokePasswordLinks(tx.db, accountId, tx.now)
   return true
@@ -369,7 +373,7 @@ export async function secureAccountBeforeRestore(tx: Tx, accountId: string, sinc
 
 /** Restores a role that `revokeGrantsForEndedDuty` revoked, unless the account may have changed owner since. */
 export async function restoreRevokedGrant(tx: Tx, grant: RoleGrantTable, revocationId: string): Promise<void> {
-  if (!(await secureAccountBeforeRestore(tx, grant.accountId, revocationId))) return
+  if (!(await secureAccountBeforeRoleRestore(tx, grant.accountId, revocationId))) return
   const alert = await buildAccountAlert(tx, grant.accountId, 'identity.alert.restored', roleMessageValues(grant))
   await applyGrantChange(tx, grant, {revokedBy: null, revokedAt: null, endedOn: null}, 'restored', {alert})
 }

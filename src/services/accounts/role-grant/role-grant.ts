@@ -50,7 +50,7 @@ export const rolesNotifiedOfGrantByOrder = [...confirmingRoles, 'front-office'] 
  * The roles that can confirm role grants, on screen or from a signed order. The initial setup period ends when a holder
  * of any of them first signs in.
  */
-export const secondPersonRoles: readonly Role[] = [...overseerRoles, 'hr-officer']
+export const grantConfirmerRoles: readonly Role[] = [...overseerRoles, 'hr-officer']
 
 /**
  * The roles whose removal requires an order and raises an alert. The deputy governor is included, because a deputy

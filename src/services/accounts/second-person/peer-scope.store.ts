@@ -34,7 +34,7 @@ export async function listAccountPrivileges(db: Reader, accountIds: string[], da
  * Filters recoveries (password setup links or second-factor resets) to the accounts whose privileged roles and mandates
  * all lie within the confirmer's scope.
  */
-export async function filterRecoveriesInScope<Row extends Recovery>(
+export async function filterAccountRecoveriesInScope<Row extends Recovery>(
   db: Reader,
   ability: Ability,
   rows: Row[],
@@ -53,13 +53,13 @@ export async function filterRecoveriesInScope<Row extends Recovery>(
  * Returns the recovery (a password setup link or second-factor reset) if it lies within the confirmer's scope.
  * @throws Refusal not-found; forbidden for an administrator, who may know of every recovery
  */
-export async function requireRecoveryInScope<Row extends Recovery>(
+export async function requireAccountRecoveryInScope<Row extends Recovery>(
   db: Reader,
   ability: Ability,
   row: Row | undefined,
   day: Day,
 ) {
-  const [inScope] = await filterRecoveriesInScope(db, ability, [orNotFound(row)], day)
+  const [inScope] = await filterAccountRecoveriesInScope(db, ability, [orNotFound(row)], day)
   if (!inScope) throw canSome(ability, 'link', 'Account') ? forbidden() : notFound()
   return inScope
 }

@@ -1,6 +1,6 @@
 import type {Reader, Role, Writer} from '#core'
 import {lockUnrevokedGrants, selectRoleHolders} from '../role-grant/role-grant.store.ts'
-import {protectedRoles, secondPersonRoles} from '../role-grant/role-grant.ts'
+import {grantConfirmerRoles, protectedRoles} from '../role-grant/role-grant.ts'
 
 /**
  * Whether the installation is in its initial setup period, in which no one who can confirm roles has signed in yet.
@@ -11,7 +11,7 @@ export const isInitialSetupPeriod = async (db: Reader): Promise<boolean> =>
     .selectFrom('roleGrant')
     .innerJoin('account', 'account.id', 'roleGrant.accountId')
     .select('roleGrant.id')
-    .where('role', 'in', secondPersonRoles)
+    .where('role', 'in', grantConfirmerRoles)
     .where('lastSignInAt', 'is not', null)
     .executeTakeFirst())
 

@@ -97,7 +97,11 @@ export const canRefuseGrant = async (db: Reader, ability: Ability, grant: RoleGr
  * @returns the alert to raise when an unverified account approves
  * @throws Refusal conflict
  */
-export async function checkConfirmer(tx: Tx, accountId: string, what: string): Promise<Alert | undefined> {
+export async function checkSecondApproverEligibility(
+  tx: Tx,
+  accountId: string,
+  what: string,
+): Promise<Alert | undefined> {
   if (!(await hasUnverifiedRoleGrant(tx.db, tx.actor.accountId))) return undefined
   const own = initialOverseerRoles.filter((role) => hasRole(tx.actor, role))
   if (await hasAvailableSecondApprover(tx, own.length > 0 ? own : initialOverseerRoles, null))

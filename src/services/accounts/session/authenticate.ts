@@ -6,7 +6,7 @@ import {Refusal} from '#lib'
 import {chosenLang, type Middleware, readCookie} from '#web'
 import {cachedCaller} from '../account/account-actor.ts'
 import {isWithinMinutes, secondFactorTimeoutMinutes} from '../mfa/mfa.ts'
-import {createSessionActivityRecorder, createSessionFinder, wasSeenRecently} from './session.store.ts'
+import {createSessionActivityRecorder, createSessionFinder, wasSessionUsedRecently} from './session.store.ts'
 
 export const sessionCookie = 'mukda_session'
 
@@ -27,7 +27,8 @@ export function authenticate(deps: Deps): Middleware {
       ctx.state.lang = chosenLang(ctx) ?? session.lang
       return next()
     }
-    if (!wasSeenRecently(session.lastSeenAt, now)) await awaitWriteOrContinueInBackground(deps, touch(session, now))
+    if (!wasSessionUsedRecently(session.lastSeenAt, now))
+      await awaitWriteOrContinueInBackground(deps, touch(session, now))
     const {id, name, lang, officialId, sessionId} = session
     const found = await cachedCaller(deps, session, today)
     ctx.state.account = {id, name, lang, officialId, sessionId}

@@ -1,7 +1,7 @@
 // Sessions are stored in the database, so that any number of server processes can serve the same users.
 import type {Kysely} from 'kysely'
 import {batchLookups, cachedQuery, type Database, inBatches, type Reader, type Writer} from '#core'
-import {addMs, type Clock, clockDriftMs, hashToken, hourMs, newId, newToken} from '#lib'
+import {addMs, type Clock, hashToken, hourMs, maxBackwardClockJumpMs, newId, newToken} from '#lib'
 import {parseSettingValue, readSetting, selectSettingValue} from '#services/settings'
 import type {Day} from '#thai'
 
@@ -104,7 +104,7 @@ export function createSessionFinder(deps: {db: Reader; clock: Clock}) {
 }
 
 /** Whether the session's use was recorded within the last minute, so that it need not be written again. */
-export const wasSeenRecently = (lastSeenAt: string, now: string): boolean =>
+export const wasSessionUsedRecently = (lastSeenAt: string, now: string): boolean =>
   Math.abs(Date.parse(now) - Date.parse(lastSeenAt)) < 60_000
 
 /**
@@ -202,7 +202,7 @@ export async function removeEndedSessions(db: Writer, {now, today}: Instant): Pr
       where.or([
         where('createdAt', '<=', hoursLater(now, -absoluteHours)),
         where('lastSeenAt', '<=', hoursLater(now, -idleHours)),
-        where('createdAt', '>', addMs(now, clockDriftMs)),
+        where('createdAt', '>', addMs(now, maxBackwardClockJumpMs)),
       ]),
     )
     .executeTakeFirst()

@@ -1,6 +1,6 @@
 // Each attempt is stored as a failure before it is checked, so that parallel guesses are all counted.
 import {lockRow, upsert, type Writer} from '#core'
-import {addMs, clockDriftMs} from '#lib'
+import {addMs, maxBackwardClockJumpMs} from '#lib'
 import {type BackoffPolicy, calculateBackoffSeconds} from './sign-in.ts'
 
 /**
@@ -47,7 +47,7 @@ async function lockCounter(db: Writer, keyHash: string, limit: BackoffPolicy, no
  */
 function hasExpired(lastAt: string, limit: BackoffPolicy, now: string): boolean {
   const age = Date.parse(now) - Date.parse(lastAt)
-  return age > limit.forgotten * 1000 || age < -clockDriftMs
+  return age > limit.forgotten * 1000 || age < -maxBackwardClockJumpMs
 }
 
 /** Returns the number of unexpired failures for a rate limit key. */

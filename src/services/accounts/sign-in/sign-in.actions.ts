@@ -5,7 +5,7 @@ import {needsSecondFactorStep} from '../mfa/mfa.store.ts'
 import {verifyPassword} from '../password/password.ts'
 import {endAccountSessions, endSession, endSessionByToken, openSession} from '../session/session.store.ts'
 import {addAccountToKnownDeviceCookie, findKnownDeviceId} from './known-device.ts'
-import {attackFailureThreshold, type BackoffPolicy, signInRateLimits} from './sign-in.ts'
+import {type BackoffPolicy, signInFailuresIndicatingAttack, signInRateLimits} from './sign-in.ts'
 import {clearFailedAttempts, countAttempt, countRecentFailures, type RateLimitKey} from './sign-in-failure.store.ts'
 
 /** A request's user agent, session token and known-device cookie (`marks`). */
@@ -59,7 +59,7 @@ export async function signIn(
   const keys = await transact(deps, caller, (tx) => countSignIn(deps, tx, accountName, device))
   const right = await verifyPassword(account && !account.closedAt ? account.passwordHash : null, password)
   if (!account || !right) throw wrongCredentials()
-  return transact(deps, buildOwnerCaller(caller, account), async (tx) => {
+  return transact(deps, buildNewlyAuthenticatedCaller(caller, account), async (tx) => {
     await admit(tx, account)
     await clearFailedAttempts(tx.db, keys.own, keys.shared, tx.now)
     return startSession(deps, tx, account, browser)
@@ -73,7 +73,7 @@ export async function signIn(
 async function countSignIn(deps: Deps, tx: Tx, accountName: string, device: string | null) {
   const network = toClientNetwork(tx.caller.address ?? '')
   const account = buildRateLimitKey(deps, 'account', accountName)
-  const attacked = (await countRecentFailures(tx.db, account, tx.now)) >= attackFailureThreshold
+  const attacked = (await countRecentFailures(tx.db, account, tx.now)) >= signInFailuresIndicatingAttack
   const pair = buildRateLimitKey(deps, 'pair', `${accountName} ${network}`)
   const limit: BackoffPolicy = attacked ? signInRateLimits.pairUnderAttack : signInRateLimits.pair
   const own = device === null ? [{...pair, limit}] : [buildRateLimitKey(deps, 'device', device)]
@@ -84,7 +84,10 @@ async function countSignIn(deps: Deps, tx: Tx, accountName: string, device: stri
 }
 
 /** Returns a caller that acts as the account's newly authenticated owner, with no permissions yet. */
-export const buildOwnerCaller = (caller: Caller, {id, name, officialId}: Omit<Owner, 'passwordHash'>): Caller => {
+export const buildNewlyAuthenticatedCaller = (
+  caller: Caller,
+  {id, name, officialId}: Omit<Owner, 'passwordHash'>,
+): Caller => {
   const actor = {kind: 'account' as const, accountId: id, name, officialId, grants: [], mandates: []}
   return {...caller, actor, ability: buildAbility([], actor, new Map())}
 }

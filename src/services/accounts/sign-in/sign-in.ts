@@ -49,7 +49,7 @@ export const signInRateLimits = {
 } as const satisfies Record<string, BackoffPolicy>
 
 /** An account counts as under attack after this many failures in a day, from any address. */
-export const attackFailureThreshold = 20
+export const signInFailuresIndicatingAttack = 20
 
 /** The seconds to wait after this many failures. */
 export function calculateBackoffSeconds(failures: number, {free, first, most}: BackoffPolicy): number {

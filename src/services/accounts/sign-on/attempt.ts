@@ -2,7 +2,7 @@
 // writes.
 
 import type {Deps, IdentityProvider} from '#core'
-import {newId, newToken, readJson, seal, unseal} from '#lib'
+import {decryptFieldText, encryptFieldText, newId, newToken, readJson} from '#lib'
 import {type Ctx, readCookie} from '#web'
 import {setAuthCookie} from '../session/session-cookie.ts'
 import {buildOidcAuthorizationUrl, type OidcChecks} from './provider.ts'
@@ -31,14 +31,15 @@ const lifetimeMs = 15 * 60_000
  */
 export function setSignOnCookie(ctx: Ctx, {config, keys, clock}: Deps, attempt: SignOnAttempt | null): void {
   const sealed =
-    attempt && seal(keys, purpose, JSON.stringify({...attempt, until: Date.parse(clock.now()) + lifetimeMs}))
+    attempt &&
+    encryptFieldText(keys, purpose, JSON.stringify({...attempt, until: Date.parse(clock.now()) + lifetimeMs}))
   setAuthCookie(ctx, config, cookie, sealed, attempt ? lifetimeMs : undefined)
 }
 
 export function readSignOnAttempt(ctx: Ctx, {keys, clock}: Deps): SignOnAttempt | null {
   try {
     const {until, ...attempt} = readJson<SignOnAttempt & {until: number}>(
-      unseal(keys, purpose, readCookie(ctx, cookie) ?? ''),
+      decryptFieldText(keys, purpose, readCookie(ctx, cookie) ?? ''),
     )
     return until > Date.parse(clock.now()) ? attempt : null
   } catch {

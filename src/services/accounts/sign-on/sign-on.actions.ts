@@ -14,14 +14,14 @@ import {
 } from '#core'
 import {blindIndex, conflict, invalidField, newId} from '#lib'
 import {findAccountIdByEmail, queueMail} from '#services/mail'
-import {fullName, nationalIdPurpose} from '#thai'
-import {writeAccount} from '../account/account.actions.ts'
+import {fullName, nationalIdEncryptionPurpose} from '#thai'
+import {insertAccountWithAuditEvent} from '../account/account.actions.ts'
 import {findOfficialWithoutAccount, loadTakenAccountNames} from '../invitation/invitation.store.ts'
 import {generateAccountName} from '../invitation/invitation.ts'
 import {endAccountSessions} from '../session/session.store.ts'
 import {
   type BrowserInfo,
-  buildOwnerCaller,
+  buildNewlyAuthenticatedCaller,
   type SignInResult,
   signIn,
   startSession,
@@ -104,7 +104,9 @@ async function findByNationalIdOrEmail({db, keys}: Deps, {nationalId, email}: Pr
 
 /** The official in service who has this person's national id and no account yet. */
 export const findOfficialToProvision = async ({db, keys}: Deps, {nationalId}: ProviderIdentity) =>
-  nationalId === null ? undefined : findOfficialWithoutAccount(db, blindIndex(keys, nationalIdPurpose, nationalId))
+  nationalId === null
+    ? undefined
+    : findOfficialWithoutAccount(db, blindIndex(keys, nationalIdEncryptionPurpose, nationalId))
 
 /**
  * Creates an account without roles for an official in the personnel register who signs on without an invitation, and
@@ -122,9 +124,9 @@ export async function provisionAccountOnSignOn(
   if (!official) return null
   const id = newId()
   const owner = {name: fullName(official), officialId: official.id}
-  await transact(deps, buildOwnerCaller(caller, {id, ...owner}), async (tx) => {
+  await transact(deps, buildNewlyAuthenticatedCaller(caller, {id, ...owner}), async (tx) => {
     const accountName = generateAccountName(official.email, await loadTakenAccountNames(tx.db))
-    await writeAccount(tx, {...owner, accountName, lang: 'th'}, id)
+    await insertAccountWithAuditEvent(tx, {...owner, accountName, lang: 'th'}, id)
   })
   return matchIdentityToAccount(deps, provider, person)
 }
@@ -143,12 +145,16 @@ export async function signInWithProvider(
   match: SignOnMatch,
   browser: BrowserInfo,
 ) {
-  return transact(deps, buildOwnerCaller(caller, await requireOpenAccount(deps.db, match.accountId)), async (tx) => {
-    const owner = await requireOpenAccount(tx.db, match.accountId)
-    if (match.next === 'link') await linkIdentity(deps, tx, provider, match)
-    tx.record({type: 'identity.sign-in.vouched', subject: 'SignIn', subjectId: owner.id})
-    return startSession(deps, tx, owner, browser)
-  })
+  return transact(
+    deps,
+    buildNewlyAuthenticatedCaller(caller, await requireOpenAccount(deps.db, match.accountId)),
+    async (tx) => {
+      const owner = await requireOpenAccount(tx.db, match.accountId)
+      if (match.next === 'link') await linkIdentity(deps, tx, provider, match)
+      tx.record({type: 'identity.sign-in.vouched', subject: 'SignIn', subjectId: owner.id})
+      return startSession(deps, tx, owner, browser)
+    },
+  )
 }
 
 /**

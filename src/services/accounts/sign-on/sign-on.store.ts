@@ -2,7 +2,7 @@
 import {sql} from 'kysely'
 import type {IdentityProvider, Reader, Writer} from '#core'
 import {blindIndex, type Keys} from '#lib'
-import {nationalIdPurpose} from '#thai'
+import {nationalIdEncryptionPurpose} from '#thai'
 
 export type IdentityMatchMethod = 'nationalId' | 'email' | 'owner'
 
@@ -77,7 +77,7 @@ export async function findAccountIdByNationalId(db: Reader, keys: Keys, national
     .selectFrom('official')
     .innerJoin('account', 'account.officialId', 'official.id')
     .select('account.id')
-    .where('official.nationalIdIndex', '=', blindIndex(keys, nationalIdPurpose, nationalId))
+    .where('official.nationalIdIndex', '=', blindIndex(keys, nationalIdEncryptionPurpose, nationalId))
     .executeTakeFirst()
   return found?.id ?? null
 }

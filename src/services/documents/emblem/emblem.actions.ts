@@ -2,7 +2,7 @@ import type {Tx} from '#core'
 import {invalid, invalidField} from '#lib'
 import {cleanUploads, setFileCategory, storeFile, validateUploads} from '#services/files'
 import type {Upload} from '#web'
-import {activeEmblemCategory, emblemRecord, emblemsInUse} from './emblem.store.ts'
+import {activeEmblemCategory, emblemRecord, listActiveEmblemFiles} from './emblem.store.ts'
 import {measurePicture} from './picture.ts'
 
 export const emblemKinds = ['png', 'jpg'] as const
@@ -34,7 +34,7 @@ async function storeEmblem(tx: Tx, upload: Upload): Promise<string> {
  */
 export async function changeEmblem(tx: Tx, upload: Upload | null): Promise<void> {
   tx.require('change', 'Setting', {})
-  const earlier = await emblemsInUse(tx.db)
+  const earlier = await listActiveEmblemFiles(tx.db)
   const fileId = upload && (await storeEmblem(tx, upload))
   for (const {id} of earlier) await setFileCategory(tx.db, id, null)
   const before = {fileId: earlier.at(-1)?.id ?? null}

@@ -11,12 +11,13 @@ export const emblemRecordIds = (db: Reader) =>
   db.selectFrom('file').select('subjectId as id').where('subject', '=', emblemRecord.subject).distinct()
 
 /** Lists the emblem files marked as in use. Simultaneous uploads can leave several, in which case the last applies. */
-export const emblemsInUse = async (db: Reader) =>
+export const listActiveEmblemFiles = async (db: Reader) =>
   (await filesOfRecord(db, emblemRecord.subject, emblemRecord.subjectId)).filter(
     ({category}) => category === activeEmblemCategory,
   )
 
-export const currentEmblemId = async (db: Reader): Promise<string | null> => (await emblemsInUse(db)).at(-1)?.id ?? null
+export const currentEmblemId = async (db: Reader): Promise<string | null> =>
+  (await listActiveEmblemFiles(db)).at(-1)?.id ?? null
 
 /** Returns an emblem as a data URL, or null if its file is damaged. */
 export async function loadEmblemDataUrl(deps: Pick<Deps, 'db' | 'keys'>, id: string): Promise<string | null> {

@@ -1,7 +1,7 @@
 // Decides whether a document says the same as its archived copy, which an earlier release may have laid out differently.
 import {cleanText} from '#thai'
 import {childElements, type DocumentElement, type DocumentNode, hasClass} from '../elements.ts'
-import {formatHeadDate, isHeadDate} from './head.ts'
+import {isHeaderDateElement, removeEraFromDate} from './head.ts'
 import {removeEraFromCitedDates} from './letter.ts'
 
 /** The CSS classes of the office's contact details, which are ignored when content is compared. */
@@ -17,7 +17,7 @@ function extractContent(node: DocumentNode): string {
   // Earlier releases wrote line ends around elements.
   const parts = node.children.map((child) => (typeof child === 'string' ? child.replace(/^\n+|\n+$/g, '') : child))
   const whole = parts.map(extractContent).join('')
-  const text = isHeadDate(node) ? formatHeadDate(whole) : whole
+  const text = isHeaderDateElement(node) ? removeEraFromDate(whole) : whole
   if (['span', 'strong'].includes(node.tag)) return ` ${text} `
   // An empty cell counts, because it decides the column of the next cell.
   return ['td', 'th'].includes(node.tag) ? `\n|\n${text}` : `\n${text}\n`

@@ -33,7 +33,7 @@ function withoutAnnexes(parts: DocumentElement[]): DocumentElement[] {
  * instead. A letter, order or announcement leaves the office, so the warnings must be removable. An archived document's
  * own pages must not change.
  */
-export function withSignerNotes(
+export function withWarningsForSigner(
   main: DocumentElement,
   notes: readonly DocumentNote[],
   isArchived = false,

@@ -33,7 +33,7 @@ export const usesThaiDigits = async (db: Reader, day: Day): Promise<boolean> =>
  * Records in a document being archived whether it shows Thai or Arabic numerals by default. The text itself is not
  * converted, so readers can still switch between the two.
  */
-export const withDefaultDigits = (main: DocumentElement, thaiDigits: boolean): DocumentElement => ({
+export const withDefaultNumeralStyle = (main: DocumentElement, thaiDigits: boolean): DocumentElement => ({
   ...main,
   attributes: {...main.attributes, 'data-digits': thaiDigits ? 'thai' : 'arabic'},
 })

@@ -6,12 +6,12 @@ import {listDocumentEditions, loadDocumentEdition} from '../issued.store.ts'
 import {parseSheet} from '../sheet-html.ts'
 import type {ClosingBalance} from '../tables.ts'
 import {type DocumentAuthorAccess, loadDocumentTemplates} from '../template.ts'
-import {type OriginalInput, scanKinds} from './original.fields.ts'
+import {type SignedOriginalScanInput, scanKinds} from './original.fields.ts'
 import {findSignedOriginal, insertOriginal, replaceScan, updateOriginal} from './original.store.ts'
 import {canOpenEditionScan, hasBlankNumber} from './original.ts'
 
 type RegistryNumber = {letter: string | null; signedOn: Day | null}
-type Changes = OriginalInput & {
+type Changes = SignedOriginalScanInput & {
   numbered?: RegistryNumber
   balance?: ClosingBalance | undefined
   removeScan?: boolean
@@ -64,7 +64,7 @@ export async function attachSignedOriginal(
   tx: Tx,
   deps: Deps,
   {kind, subjectId, record}: {kind: string; subjectId: string; record: DocumentAuthorAccess['record']},
-  {scan, signerChanges, numbered}: OriginalInput & {numbered?: RegistryNumber},
+  {scan, signerChanges, numbered}: SignedOriginalScanInput & {numbered?: RegistryNumber},
 ): Promise<void> {
   if (!scan && !signerChanges && !numbered?.letter) return
   const {id} = orNotFound((await listDocumentEditions(tx.db, kind, subjectId)).at(-1))

@@ -17,4 +17,4 @@ export const originalFields = {
   }),
 }
 
-export type OriginalInput = {scan?: Upload | null | undefined; signerChanges?: string | null | undefined}
+export type SignedOriginalScanInput = {scan?: Upload | null | undefined; signerChanges?: string | null | undefined}

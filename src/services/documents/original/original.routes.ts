@@ -1,10 +1,10 @@
 import type {Deps} from '#core'
 import type {Problem} from '#lib'
 import {field, formGroup, type Routes} from '#web'
-import {originalPath} from '../paths.ts'
+import {signedOriginalPath} from '../paths.ts'
 import {type ArchivedEdition, loadEditionForAuthor, recordSignedOriginal} from './original.actions.ts'
 import {originalFields} from './original.fields.ts'
-import {listDuplicateRegistryNumberQuestions, listUnusualRegistryDateQuestions, readPrintedDate} from './original.ts'
+import {listDuplicateRegistryNumberQuestions, listPrintedDateMismatchWarnings, readPrintedDate} from './original.ts'
 
 const problemIf = (condition: unknown, field: string, key: string): Problem[] =>
   condition ? [{field, message: {key}}] : []
@@ -17,7 +17,7 @@ export function originalRoutes(router: Routes, deps: Deps): void {
     above: ({href}, t) => [{label: t('original.document'), href}],
   })
   form('record', {
-    path: originalPath(':kind', ':id', ':edition'),
+    path: signedOriginalPath(':kind', ':id', ':edition'),
     fields: {
       letter: field.text(120, {optional: true, help: true}),
       signedOn: field.date({optional: true, usualWithin: 330}),
@@ -47,7 +47,7 @@ export function originalRoutes(router: Routes, deps: Deps): void {
     ],
     questions: async (edition, {letter, signedOn}) => [
       ...(await listDuplicateRegistryNumberQuestions(deps.db, letter, signedOn, edition)),
-      ...listUnusualRegistryDateQuestions(edition.row, signedOn),
+      ...listPrintedDateMismatchWarnings(edition.row, signedOn),
     ],
     run(tx, {kind, subjectId, edition, original, scanRefusal}, input, {version, ctx}) {
       // Keep the stored note of the signer's handwritten changes if its field was not submitted. The field is missing

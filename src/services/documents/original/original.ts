@@ -12,10 +12,10 @@ import {
   hasSecrecyMark,
   newElement,
 } from '../elements.ts'
-import {readArchivedModel} from '../frozen-content.ts'
+import {parseArchivedDocumentViewModel} from '../frozen-content.ts'
 import {issuedDocumentById} from '../issued.store.ts'
 import {insertPageMark} from '../layout/draft-mark.ts'
-import {formatHeadDate} from '../layout/head.ts'
+import {removeEraFromDate} from '../layout/head.ts'
 import {parseSheet} from '../sheet-html.ts'
 import type {IssuedDocumentTable, SignedOriginalTable} from '../tables.ts'
 import type {DocumentAuthorAccess, DocumentTemplate} from '../template.ts'
@@ -44,7 +44,7 @@ export const hasBlankNumber = (node: DocumentElement): boolean =>
 function withRegistryNumber(main: DocumentElement, original: SignedOriginalTable | undefined): DocumentElement {
   const {letter, signedOn} = original ?? {}
   if (!letter) return main
-  const date = signedOn && formatHeadDate(formatDay(signedOn, 'th', 'long'))
+  const date = signedOn && removeEraFromDate(formatDay(signedOn, 'th', 'long'))
   const fill = (node: DocumentNode): DocumentNode => {
     if (typeof node === 'string') return node
     if (hasClass(node, 'memo-blank')) return letter
@@ -83,7 +83,7 @@ export function addRegistryNumberAndSignerRemark(
  * bears the date of its submission but is archived only when it is decided.
  */
 export function readPrintedDate({model, issuedOn}: IssuedDocumentTable): Day {
-  const printed = readThaiDate(String(readArchivedModel(model).date ?? ''))
+  const printed = readThaiDate(String(parseArchivedDocumentViewModel(model).date ?? ''))
   return printed.ok ? printed.day : issuedOn
 }
 
@@ -93,14 +93,18 @@ const maxUsualDelay = 30
 /**
  * Returns a confirmation question for a form if the entered date is far from the date printed in the edition's head.
  */
-export function listUnusualRegistryDateQuestions(row: IssuedDocumentTable, signedOn: Day | null): Message[] {
+export function listPrintedDateMismatchWarnings(row: IssuedDocumentTable, signedOn: Day | null): Message[] {
   const day = readPrintedDate(row)
   const isFar = signedOn && Math.abs(daysBetween(day, signedOn)) > maxUsualDelay
   return isFar ? [{key: 'original.question.farFromPrinted', values: {day}}] : []
 }
 
 /** Whether a document's wording can still be changed. A number or a scan shows that an archived document was signed. */
-export async function isRewordable(db: Reader, stage: DocumentAuthorAccess['stage'], lastEdition?: {id: string}) {
+export async function canEditDocumentWording(
+  db: Reader,
+  stage: DocumentAuthorAccess['stage'],
+  lastEdition?: {id: string},
+) {
   if (stage !== 'unsigned' || !lastEdition) return stage !== 'frozen'
   const original = await findSignedOriginal(db, lastEdition.id)
   if (original?.letter || original?.fileId) return false

@@ -12,7 +12,7 @@ import {hasBlankNumber} from './original.ts'
 /**
  * Whether the user can enter a registry number while recording the signature of a document that is not yet archived.
  */
-export async function takesRegistryNumber(deps: Deps, db: Reader, template: DocumentTemplate, subjectId: string) {
+export async function canEnterRegistryNumber(deps: Deps, db: Reader, template: DocumentTemplate, subjectId: string) {
   if (template.hasReplaceableNumber) return true
   const drawn = template.recordNumber ? null : await template.draw(deps, db, subjectId)
   return (

@@ -3,7 +3,7 @@
 import type {Deps, Translate} from '#core'
 import {bangkokDay} from '#thai'
 import {type Ctx, translatorFor, withQuery} from '#web'
-import {signedCopiesPath, wordingPath} from '../paths.ts'
+import {editDocumentWordingPath, signedCopiesPath} from '../paths.ts'
 import {type DocumentPeriod, periodQuery} from '../period.ts'
 import {type DocumentNote, type DocumentViewAndModel, sendDocument} from '../show-document.ts'
 import {type DocumentTemplate, nullIfRefused} from '../template.ts'
@@ -53,7 +53,7 @@ export async function showWithSignedCopies(
   const caveat = copies.length > 0 ? [{text: t('original.copy.drawnToday'), href: null}] : []
   const own = recurringKind && (await findCustomWording(deps.db, recurringKind, subjectId))
   const reworded = own ? [{text: t('original.copy.reworded', {day: bangkokDay(own.recordedAt)}), href: null}] : []
-  const editor = withQuery(wordingPath(name, wordingId), periodQuery(wordingPeriod))
+  const editor = withQuery(editDocumentWordingPath(name, wordingId), periodQuery(wordingPeriod))
   const actions = [
     ...(author?.stage === 'draft' ? [{label: t('wording.form.edit.title'), href: editor}] : []),
     ...(author

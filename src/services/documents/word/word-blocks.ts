@@ -11,7 +11,7 @@ import {
 } from 'docx'
 import {estimateTextWidthInLetters} from '../column-widths.ts'
 import {childElements, type DocumentElement, getNodeText, hasClass} from '../elements.ts'
-import {cm, firstLineIndent, fontSizes, letterEmblemHeight, memoEmblemHeight} from '../page-setup.ts'
+import {cmToTwips, firstLineIndent, fontSizes, letterEmblemHeight, memoEmblemHeight} from '../page-setup.ts'
 import {keepOnOnePage, keepWithPrevious, spacerParagraphFormat, type WordBlock} from './word-flow.ts'
 import {buildEmblemImageRun, type RunStyle, toTabSeparatedRuns, toWordLines} from './word-runs.ts'
 import {estimateLetterWidth, layOutSideBySide, toWordTable} from './word-table.ts'
@@ -84,7 +84,7 @@ function convertDiv(node: DocumentElement, place: BlockLayout): WordBlock[] {
   if (name === 'slip-reference')
     return [
       paragraphBlock({...spacerParagraphFormat, ...keepTogether}),
-      ...layOutSideBySide(childElements(node), 2, place.width, convertCellContent, [cm(3.4)]),
+      ...layOutSideBySide(childElements(node), 2, place.width, convertCellContent, [cmToTwips(3.4)]),
     ]
   return inner()
 }
@@ -218,15 +218,15 @@ const leftAt = (position: number) => ({type: TabStopType.LEFT, position})
  * Returns the tab stops for the line of a memorandum's header that holds its number and date. If the number is left
  * blank for handwriting, the first stop marks the end of the blank. Otherwise it marks where the date begins.
  */
-const memoStops = (middle: number) => ({tabStops: [leftAt(middle - cm(0.3)), leftAt(middle)]})
+const memoStops = (middle: number) => ({tabStops: [leftAt(middle - cmToTwips(0.3)), leftAt(middle)]})
 
 /**
  * Returns the indent and tab stops of a letter's head line, so that the sender's name wraps to the right of the emblem.
  */
 function letterStops(node: DocumentElement, middle: number) {
   const hasBlank = childElements(node).some(({children}) => children.some((each) => hasClass(each, 'memo-blank')))
-  const left = middle + cm(1.5)
-  return {indent: {left, hanging: left}, tabStops: [...(hasBlank ? [leftAt(cm(4.5))] : []), leftAt(left)]}
+  const left = middle + cmToTwips(1.5)
+  return {indent: {left, hanging: left}, tabStops: [...(hasBlank ? [leftAt(cmToTwips(4.5))] : []), leftAt(left)]}
 }
 
 /** Converts body text to one paragraph per line, dropping trailing empty lines. Only the first line is indented. */
@@ -257,7 +257,7 @@ function convertDefinitionList(list: DocumentElement, {width}: BlockLayout): Wor
   })
   const longest = Math.max(...rows.map(({label}) => estimateTextWidthInLetters(getNodeText(label))))
   const left = Math.round(
-    Math.min(width * 0.75, Math.max(cm(4), longest * estimateLetterWidth(fontSizes.text) + cm(0.5))),
+    Math.min(width * 0.75, Math.max(cmToTwips(4), longest * estimateLetterWidth(fontSizes.text) + cmToTwips(0.5))),
   )
   return rows.map(({label, value}, at) =>
     paragraphBlock({
@@ -282,7 +282,7 @@ function convertList(list: DocumentElement): WordBlock[] {
  * stay as entered.
  */
 function convertManualList(list: DocumentElement): WordBlock[] {
-  const step = cm(0.8)
+  const step = cmToTwips(0.8)
   return childElements(list).map((item, at, {length}) => {
     const depth = Number(item.classes[0]?.replace('depth-', ''))
     const hanging = Math.max(

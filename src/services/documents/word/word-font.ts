@@ -8,10 +8,10 @@ export const governmentTypeface = 'TH SarabunPSK'
  * The typeface of the Word file currently being generated. It is held in async-local storage, so that it need not be
  * passed through every conversion function.
  */
-export const typefaceInUse = new AsyncLocalStorage<string>()
+export const currentTypefaceStorage = new AsyncLocalStorage<string>()
 
 export function currentWordFont() {
-  const name = typefaceInUse.getStore() ?? governmentTypeface
+  const name = currentTypefaceStorage.getStore() ?? governmentTypeface
   return {ascii: name, hAnsi: name, eastAsia: name, cs: name}
 }
 

@@ -2,7 +2,7 @@
 import {AlignmentType} from 'docx'
 import {calculateColumnWidths, calculateMinTableWidth, estimateTextWidthInLetters} from '../column-widths.ts'
 import {childElements, type DocumentElement, type DocumentNode, hasClass} from '../elements.ts'
-import {cm, fontSizes} from '../page-setup.ts'
+import {cmToTwips, fontSizes} from '../page-setup.ts'
 import {cellPadding, type WordBlock} from './word-flow.ts'
 import {type RunStyle, toWordLines} from './word-runs.ts'
 
@@ -12,7 +12,7 @@ type BlockConverter = (nodes: readonly DocumentElement[], place: {width: number;
 export const estimateLetterWidth = (size: number): number => size * 10 * 0.55
 
 /** The height above which a row may split across pages. It is nearly the height of a landscape page. */
-const maxUnsplitRowHeight = cm(16)
+const maxUnsplitRowHeight = cmToTwips(16)
 
 const lineHeightOf = (size: number): number => size * 10 * 1.6
 

@@ -20,7 +20,7 @@ import type {DocumentVerificationMark} from '../imprint.ts'
 import {splitDocuments} from '../layout/page-numbers.ts'
 import {
   a4,
-  cm,
+  cmToTwips,
   fontSizes,
   landscapeMargins,
   landscapeTextWidth,
@@ -30,7 +30,7 @@ import {
 } from '../page-setup.ts'
 import {toWordBlocks} from './word-blocks.ts'
 import {layOutWordBlocks, spacerParagraphFormat} from './word-flow.ts'
-import {buildWordFontTable, currentWordFont, governmentTypeface, typefaceInUse} from './word-font.ts'
+import {buildWordFontTable, currentTypefaceStorage, currentWordFont, governmentTypeface} from './word-font.ts'
 import {buildQrImageRun, toWordLines} from './word-runs.ts'
 
 /** The side length of the imprint's QR code in pixels: 20 mm at 96 dpi. */
@@ -45,15 +45,15 @@ const fromEdge = (length: number) => ({relative: 'page', offset: length * 635}) 
  */
 function buildImprintParagraphs({lines, check}: DocumentVerificationMark, wide: boolean): Paragraph[] {
   const floating = {
-    horizontalPosition: fromEdge(cm(0.7)),
-    verticalPosition: fromEdge((wide ? a4.width : a4.height) - cm(2.6)),
+    horizontalPosition: fromEdge(cmToTwips(0.7)),
+    verticalPosition: fromEdge((wide ? a4.width : a4.height) - cmToTwips(2.6)),
     wrap: {type: TextWrappingType.NONE},
   }
   return toWordLines([lines.join('\n')], {size: fontSizes.imprint, white: 'lines'}).map(
     (runs, at) =>
       new Paragraph({
         children: check && at === 0 ? [buildQrImageRun(check.qr, qrSide, floating), ...runs] : runs,
-        indent: {left: wide ? cm(1.75) : 0},
+        indent: {left: wide ? cmToTwips(1.75) : 0},
         spacing: {line: 220, lineRule: LineRuleType.EXACT},
       }),
   )
@@ -69,7 +69,7 @@ export async function buildWordFile(
   typeface = governmentTypeface,
   imprint: DocumentVerificationMark | null = null,
 ): Promise<Buffer> {
-  const file = typefaceInUse.run(typeface, () => buildDocument(main, title, imprint))
+  const file = currentTypefaceStorage.run(typeface, () => buildDocument(main, title, imprint))
   return Packer.toBuffer(file, false, [buildWordFontTable(typeface)])
 }
 
@@ -122,7 +122,10 @@ const level = (format: (typeof LevelFormat)[keyof typeof LevelFormat], text: str
   level: 0,
   format,
   text,
-  style: {run: {font: currentWordFont(), size: sizes.text}, paragraph: {indent: {left: cm(3.3), hanging: cm(0.8)}}},
+  style: {
+    run: {font: currentWordFont(), size: sizes.text},
+    paragraph: {indent: {left: cmToTwips(3.3), hanging: cmToTwips(0.8)}},
+  },
 })
 
 /**
@@ -178,8 +181,8 @@ function buildSection(
       page: {
         size: {...a4, orientation: wide ? PageOrientation.LANDSCAPE : PageOrientation.PORTRAIT},
         margin: wide
-          ? {...landscapeMargins, ...(imprint && {bottom: cm(2.7)})}
-          : {...portraitMargins, ...(secrecy && {header: cm(0.7), footer: cm(0.7)})},
+          ? {...landscapeMargins, ...(imprint && {bottom: cmToTwips(2.7)})}
+          : {...portraitMargins, ...(secrecy && {header: cmToTwips(0.7), footer: cmToTwips(0.7)})},
         pageNumbers: {formatType: thai ? NumberFormat.THAI_NUMBERS : NumberFormat.DECIMAL, ...(first && {start: 1})},
       },
     },

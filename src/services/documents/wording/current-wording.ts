@@ -12,7 +12,7 @@ import {fillWording, normaliseWording, validateWording, type Wording} from './wo
  * keeps its text. IDs are ordered by creation time, so the ID of the approval request or archived edition serves as the
  * timestamp.
  */
-export type WordingCutoff = {
+export type WordingVersionCutoff = {
   /**
    * The ID of the approval request with which the document was submitted. Wording saved after that request is ignored.
    */
@@ -21,7 +21,11 @@ export type WordingCutoff = {
   firstEditionId?: string | undefined
 }
 
-export function chooseWording(versions: WordingTable[], wording: Wording, {requestId, firstEditionId}: WordingCutoff) {
+export function chooseWording(
+  versions: WordingTable[],
+  wording: Wording,
+  {requestId, firstEditionId}: WordingVersionCutoff,
+) {
   const counted = versions.filter(({id}) => !requestId || id < requestId)
   const own = counted.find(({subjectId}) => subjectId !== null)
   const until = wording.followsDefault ? undefined : firstEditionId
@@ -39,7 +43,7 @@ export async function loadBodyWithCustomWording(
   db: Reader,
   wording: Wording,
   subjectId: string,
-  moment: WordingCutoff = {},
+  moment: WordingVersionCutoff = {},
 ): Promise<DocumentBody | null> {
   const {text, saved, urgency} = chooseWording(await listWordingVersions(db, wording, subjectId), wording, moment)
   if (saved === null && urgency === null) return null

@@ -2,9 +2,9 @@
 import type {Caller, Deps, Reader} from '#core'
 import {notFound, orNotFound} from '#lib'
 import {listDocumentEditions} from '../issued.store.ts'
-import {isRewordable} from '../original/original.ts'
+import {canEditDocumentWording} from '../original/original.ts'
 import type {DocumentPeriod} from '../period.ts'
-import {type DocumentTemplate, loadDocumentTemplates, type RequireAuthor} from '../template.ts'
+import {type DocumentAuthorGuard, type DocumentTemplate, loadDocumentTemplates} from '../template.ts'
 import {chooseWording} from './current-wording.ts'
 import {listWordingVersions} from './wording.store.ts'
 import type {Wording} from './wording.ts'
@@ -20,7 +20,7 @@ type Draft = {
 
 export type EditableDocument = {
   name: string
-  requireAuthor: RequireAuthor
+  requireAuthor: DocumentAuthorGuard
   draft(deps: Deps, db: Reader, subjectId: string): Promise<Draft | null>
   template?: DocumentTemplate
   /**
@@ -95,6 +95,6 @@ export async function loadDocumentForEditing(
     versions,
     lastEdition: editions.at(-1),
     current: chooseWording(versions, wording, {firstEditionId: editions[0]?.id}),
-    isOpen: await isRewordable(db, author.stage, editions.at(-1)),
+    isOpen: await canEditDocumentWording(db, author.stage, editions.at(-1)),
   }
 }

@@ -22,7 +22,7 @@ const listPrivateTexts = (wording: Wording): string[] => [...(wording.privateAmo
 const minLength = 4
 
 /** Returns the values that appear literally in `text` but not in the wording shipped with Mukda. */
-export function findLiteralValues(values: string[], text: string, {shipped}: Wording): string[] {
+export function findValuesTypedIntoWording(values: string[], text: string, {shipped}: Wording): string[] {
   const typed = fixedText(text)
   const proposed = fixedText(shipped)
   return [...new Set(values)].filter((value) => {
@@ -36,7 +36,7 @@ export function findLiteralValues(values: string[], text: string, {shipped}: Wor
  * reader would see them. Only values that this user may read are checked. Otherwise the user could guess a value and
  * learn from the error that the guess was right.
  */
-export function findLiteralWithheldValues(
+export function findRestrictedValuesInText(
   text: string,
   wording: Wording,
   may: MayRead,
@@ -44,7 +44,7 @@ export function findLiteralWithheldValues(
 ): string[] {
   const passages = listPrivateTexts(wording).flatMap(listWithheldPassages)
   const readable = passages.flatMap(({name, text: value}) => fill[name] ?? (may(name) ? value : []))
-  return findLiteralValues(readable, text, wording)
+  return findValuesTypedIntoWording(readable, text, wording)
 }
 
 /**
@@ -80,12 +80,12 @@ const isDistinctive = (phrase: string): boolean => phrase.length >= 12 || /\d/.t
  * Returns the case-specific values that a wording contains literally instead of as placeholders. `names` are the people
  * and units that the document names.
  */
-export function findLiteralCaseValues(text: string, wording: Wording, names: string[], may: MayRead): string[] {
+export function findValuesNeedingPlaceholders(text: string, wording: Wording, names: string[], may: MayRead): string[] {
   const phrases = [...getPlaceholderValues(wording).values()].flatMap((fact) =>
     typeof fact === 'string' ? redactPassages(fact, may) : [],
   )
   const allText = redactPassages(listFactTexts(wording).join('\n'), may)
   const nameParts = names.filter((name) => allText.includes(name)).flatMap((name) => name.split(' '))
   const values = [...phrases.filter(isDistinctive), ...(allText.match(datesAndFigures) ?? []), ...nameParts]
-  return findLiteralValues(values, text, wording)
+  return findValuesTypedIntoWording(values, text, wording)
 }

@@ -6,7 +6,7 @@ import {archiveIssuedDocument} from '../issued.ts'
 import type {DocumentPeriod} from '../period.ts'
 import type {DocumentAuthorAccess} from '../template.ts'
 import {type EditedDocument, loadDocumentForEditing} from './editable.ts'
-import {findLiteralCaseValues, findLiteralValues, findLiteralWithheldValues} from './typed-facts.ts'
+import {findRestrictedValuesInText, findValuesNeedingPlaceholders, findValuesTypedIntoWording} from './typed-facts.ts'
 import {insertWording, listWordingVersions} from './wording.store.ts'
 import {normaliseWording, validateWording, type Wording} from './wording.ts'
 
@@ -14,14 +14,14 @@ export function validateEditedWording(document: EditedDocument, text: string, as
   const {wording, names, may, fill, secretCase} = document
   const caseValues = () =>
     new Set([
-      ...findLiteralCaseValues(text, wording, names, may),
-      ...findLiteralValues(secretCase?.privateValues(text) ?? [], text, wording),
+      ...findValuesNeedingPlaceholders(text, wording, names, may),
+      ...findValuesTypedIntoWording(secretCase?.privateValues(text) ?? [], text, wording),
     ])
   const problem = (key: string, values: string[]): Message[] =>
     values.length === 0 ? [] : [{key, values: {values: values.slice(0, 5).join(', ')}}]
   return [
     ...validateWording(text, wording),
-    ...problem('wording.problem.withheld', findLiteralWithheldValues(text, wording, may, fill)),
+    ...problem('wording.problem.withheld', findRestrictedValuesInText(text, wording, may, fill)),
     ...problem('wording.problem.ofCase', asDefault ? [...caseValues()] : []),
     ...(document.checkText?.(text, asDefault) ?? []),
   ].map((message): Problem => ({field: 'wording', message}))

@@ -2,7 +2,7 @@
 import type {Translate} from '#core'
 import {withQuery} from '#web'
 import {blockToPlainLines, toDocumentView} from '../body.ts'
-import {wordingPath} from '../paths.ts'
+import {editDocumentWordingPath} from '../paths.ts'
 import {periodQuery} from '../period.ts'
 import {fillRestrictedPassagesInModel, redactModelPassages} from '../withheld.ts'
 import type {EditedDocument} from './editable.ts'
@@ -12,8 +12,10 @@ const maxShownValue = 120
 const maxShownVersions = 30
 
 /** Returns a part of a view model without the passages that are withheld from this author. */
-export const redactForAuthor = <Model extends object>(model: Model, {fill, may}: EditedDocument): Model =>
-  redactModelPassages(fillRestrictedPassagesInModel(model, fill), may)
+export const redactPassagesWithheldFromAuthor = <Model extends object>(
+  model: Model,
+  {fill, may}: EditedDocument,
+): Model => redactModelPassages(fillRestrictedPassagesInModel(model, fill), may)
 
 /** The text with which the editor opens. `from` is 'shipped' or the id of an earlier version. */
 export function initialEditorText({versions, wording, current}: EditedDocument, from: string | undefined): string {
@@ -27,10 +29,10 @@ export function initialEditorText({versions, wording, current}: EditedDocument, 
  * earlier version.
  */
 export const wordingEditorPath = ({name, subjectId, period}: EditedDocument, from?: string): string =>
-  withQuery(wordingPath(name, subjectId), {from, ...periodQuery(period)})
+  withQuery(editDocumentWordingPath(name, subjectId), {from, ...periodQuery(period)})
 
 export function buildWordingEditorModel(document: EditedDocument, text: string, t: Translate) {
-  const wording = redactForAuthor(document.wording, document)
+  const wording = redactPassagesWithheldFromAuthor(document.wording, document)
   const isValid = text.length <= maxWordingLength && validateWording(text, wording).length === 0
   const restorable = document.versions.filter((version) => version.subjectId === null || version.wording !== null)
   return {

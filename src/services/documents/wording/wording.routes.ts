@@ -3,11 +3,16 @@ import {conflict, notFound, Refusal} from '#lib'
 import {type Ctx, field, formGroup, parseFields, parseQueryParams, type Routes, translatorFor} from '#web'
 import {checkboxFlag} from '#web/fields'
 import {urgencies} from '../body.ts'
-import {wordingPath} from '../paths.ts'
+import {editDocumentWordingPath} from '../paths.ts'
 import type {DocumentPeriod} from '../period.ts'
 import {type EditedDocument, loadDocumentForEditing} from './editable.ts'
 import {saveWording, validateEditedWording} from './wording.actions.ts'
-import {buildWordingEditorModel, initialEditorText, redactForAuthor, wordingEditorPath} from './wording.page.ts'
+import {
+  buildWordingEditorModel,
+  initialEditorText,
+  redactPassagesWithheldFromAuthor,
+  wordingEditorPath,
+} from './wording.page.ts'
 import {maxWordingLength} from './wording.ts'
 
 const periodFields = {from: field.date(), to: field.date()}
@@ -37,10 +42,10 @@ export function wordingRoutes(router: Routes, deps: Deps): void {
         String(ctx.params.id),
         requestedPeriod(ctx),
       ),
-    above: (document) => [redactForAuthor({label: document.title, href: document.href}, document)],
+    above: (document) => [redactPassagesWithheldFromAuthor({label: document.title, href: document.href}, document)],
   })
   form('edit', {
-    path: wordingPath(':kind', ':id'),
+    path: editDocumentWordingPath(':kind', ':id'),
     requireOpen({isOpen}) {
       if (!isOpen) throw conflict('wording.problem.frozen')
     },

@@ -73,7 +73,7 @@ export async function cleanUploads(uploads: readonly Upload[]): Promise<CleanedU
 }
 
 /** Whether a file has one of the neutral names that `cleanUploads` assigns. */
-export const hasNeutralName = ({name}: Pick<Upload, 'name'>): boolean => /^ไฟล์-\d+\.\w+$/.test(name)
+export const hasAnonymisedFileName = ({name}: Pick<Upload, 'name'>): boolean => /^ไฟล์-\d+\.\w+$/.test(name)
 
 /**
  * Quarantines the files that may still contain metadata, by attaching them to a record that no one may read.

@@ -2,7 +2,7 @@
 import {canSome, type Deps} from '#core'
 import {forbidden, invalidField, orNotFound, readJson} from '#lib'
 import {buildTranslatedAnswerChoices, type ImportAnswerChoice} from '#lib/tables'
-import {listRoutes, plainList} from '#services/lists'
+import {defineSimpleListPage, listRoutes} from '#services/lists'
 import {compareThaiText} from '#thai'
 import {field, formGroup, type Routes} from '#web'
 import {requiredText} from '#web/fields'
@@ -48,7 +48,7 @@ export function importAnswerRoutes(router: Routes, deps: Deps): void {
 }
 
 const answerList = (deps: Deps) =>
-  plainList(deps, {
+  defineSimpleListPage(deps, {
     path: importAnswersPath,
     messages: 'table.answer',
     lead: 'table.answer.lead',

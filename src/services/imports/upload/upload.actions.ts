@@ -25,7 +25,7 @@ import {
 } from '#lib/tables'
 import {readWholeFile, removeFile, storeFile} from '#services/files'
 import {readSetting} from '#services/settings'
-import {acceptsConfirmationQuestions, type Ctx, callerWithSubmission, type FormResult, wantsJson} from '#web'
+import {acceptsConfirmationQuestions, type Ctx, type FormResult, getCallerWithSubmissionId, wantsJson} from '#web'
 import {isReusableAnswer, loadSavedImportAnswers, saveImportAnswers} from '../answer/answer.ts'
 import {countRowNotes, listIgnoredImportColumns} from '../row-notes.ts'
 import type {ImportHandler, ImportRedirect} from './upload.intake.ts'
@@ -65,7 +65,7 @@ export type TableUploadResult = FormResult & {reading?: TableReadReport}
  * user must answer those first. A JSON client gets a refusal instead of questions.
  * @throws Refusal invalid at `file`
  */
-export async function receiveTable(
+export async function receiveUploadedTable(
   ctx: Ctx,
   deps: Deps,
   kind: string,
@@ -93,8 +93,8 @@ export async function receiveTable(
   }
   const waits = asks || isTried
   if (table && !waits && 'atOnce' in intake)
-    return {...(await transactWithRedirect(deps, callerWithSubmission(ctx), takeIn)), reading: table.reading}
-  const destination = await transactWithRedirect(deps, callerWithSubmission(ctx), async (tx) => {
+    return {...(await transactWithRedirect(deps, getCallerWithSubmissionId(ctx), takeIn)), reading: table.reading}
+  const destination = await transactWithRedirect(deps, getCallerWithSubmissionId(ctx), async (tx) => {
     const owner = intake.keptWith?.(id) ?? {subject: 'SentTable', subjectId: id, unitId: intake.office.unitId}
     await storeFile(tx, {
       ...file,

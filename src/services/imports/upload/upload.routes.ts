@@ -3,14 +3,14 @@ import {decodeTime} from 'ulid'
 import {type Deps, transact} from '#core'
 import {conflict, invalid, orNotFound} from '#lib'
 import {type ImportQuestion, listUnansweredImportQuestions} from '#lib/tables'
-import {listRoutes, plainList} from '#services/lists'
+import {defineSimpleListPage, listRoutes} from '#services/lists'
 import {formatInstant} from '#thai'
 import {
   type Ctx,
-  callerWithSubmission,
   callout,
   type FormState,
   formGroup,
+  getCallerWithSubmissionId,
   pageHead,
   type Routes,
   translatorFor,
@@ -31,7 +31,7 @@ export function tableUploadRoutes(router: Routes, deps: Deps): void {
     view: 'table',
     model: (sent, {state}, ctx) => readingPage(ctx, deps, sent, state),
     handle: (sent, _, {ctx}) =>
-      applyImportAnswers(deps, callerWithSubmission(ctx), sent, parseChangedAnswers(ctx, sent)),
+      applyImportAnswers(deps, getCallerWithSubmissionId(ctx), sent, parseChangedAnswers(ctx, sent)),
     redirect: ({location}) => location,
     flash: ({flash}) => flash ?? 'table.sent.answered',
   })
@@ -45,7 +45,7 @@ export function tableUploadRoutes(router: Routes, deps: Deps): void {
 }
 
 const uploadList = (deps: Deps) =>
-  plainList(deps, {
+  defineSimpleListPage(deps, {
     path: uploadedTablesPath,
     messages: 'table.sent',
     allows: () => true,

@@ -1,6 +1,6 @@
 // An uploaded table. Its file is kept for some days, so that it can be parsed again with the uploader's answers.
 import {entity, type Reader, rowById} from '#core'
-import {type Json, type Keys, readJson, seal, unseal} from '#lib'
+import {decryptFieldText, encryptFieldText, type Json, type Keys, readJson} from '#lib'
 import type {ImportAnswers, TableReadReport} from '#lib/tables'
 import type {FormValues} from '#web'
 import type {ImportScope} from '../answer/answer.ts'
@@ -58,12 +58,12 @@ export const uploadedTables = entity('sentTable', {
 const purpose = 'sent_table.content'
 
 export const encryptUploadContent = (keys: Keys, {name, about, answers, reading}: UploadContent): string =>
-  seal(keys, purpose, JSON.stringify({name, about, answers, reading}))
+  encryptFieldText(keys, purpose, JSON.stringify({name, about, answers, reading}))
 
 /** Decrypts an upload's row. Returns null if the encryption key is lost. */
 export function decryptUpload(keys: Keys, row: UploadedTableRow): UploadedTable | null {
   try {
-    return {...row, ...readJson<UploadContent>(unseal(keys, purpose, row.contentSealed))}
+    return {...row, ...readJson<UploadContent>(decryptFieldText(keys, purpose, row.contentSealed))}
   } catch {
     return null
   }

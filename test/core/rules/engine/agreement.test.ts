@@ -10,7 +10,12 @@ import {
 } from '#core/rules/engine'
 import {evaluateWithJsonRulesEngine} from '#core/rules/engine/evaluate.ts'
 import {allRuleSubjects} from '../../../support/compliance/subjects.ts'
-import {arbitraryCompleteFacts, arbitraryPartialFacts, arbitraryRuleVersion, midpointDate} from './arbitrary.ts'
+import {
+  arbitraryCompleteFacts,
+  arbitraryPartialFacts,
+  arbitraryRuleVersion,
+  generatedDateRangeMidpoint,
+} from './arbitrary.ts'
 import {
   buildVersionedCatalogue,
   type Json,
@@ -22,9 +27,9 @@ import {
 const shipped = loadCatalogue('rules', allRuleSubjects)
 
 const both = async (rule: Rule, input: Json) => {
-  const read = parseSubjectFacts(rule.subject, input, midpointDate)
+  const read = parseSubjectFacts(rule.subject, input, generatedDateRangeMidpoint)
   if (!read.ok) throw new Error(JSON.stringify(read.problems))
-  const standing = {asOf: midpointDate, calendar: songkranCalendar, facts: read.facts}
+  const standing = {asOf: generatedDateRangeMidpoint, calendar: songkranCalendar, facts: read.facts}
   const periods = listRulePeriods(rule, [])
   return {
     closures: evaluateCompiledRule(rule, periods, standing),
@@ -42,7 +47,7 @@ const someRule = fc
   .oneof(
     arbitraryRuleVersion(testRuleSubject).map((version) => [version]),
     fc.tuple(arbitraryRuleVersion(testRuleSubject), arbitraryRuleVersion(testRuleSubject)).map(([old, recent]) => [
-      {...old, to: midpointDate},
+      {...old, to: generatedDateRangeMidpoint},
       {...recent, from: '2027-06-16'},
     ]),
   )

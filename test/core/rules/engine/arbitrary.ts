@@ -7,13 +7,13 @@ import type {Json} from './matter.ts'
  * The midpoint of the generated dates. The test calendar covers only 2027, so some generated dates fall in years
  * without a holiday table.
  */
-export const midpointDate = '2027-06-15'
+export const generatedDateRangeMidpoint = '2027-06-15'
 
-const someDay = fc.integer({min: -300, max: 300}).map((days) => addDays(midpointDate, days))
+const someDay = fc.integer({min: -300, max: 300}).map((days) => addDays(generatedDateRangeMidpoint, days))
 
 const someInstant = fc
   .integer({min: -400, max: 400})
-  .map((hours) => new Date(Date.parse(midpointDate) + hours * 3_600_000).toISOString())
+  .map((hours) => new Date(Date.parse(generatedDateRangeMidpoint) + hours * 3_600_000).toISOString())
 
 /** Generates any valid value for a fact. */
 function anyValue(fact: Fact): fc.Arbitrary<unknown> {

@@ -2,7 +2,7 @@ import test from 'ava'
 import fc from 'fast-check'
 import {evaluateSubjects} from '#core/rules/engine'
 import {evaluateRule} from '#core/rules/engine/evaluate.ts'
-import {arbitraryPartialFacts, midpointDate} from './arbitrary.ts'
+import {arbitraryPartialFacts, generatedDateRangeMidpoint} from './arbitrary.ts'
 import {
   buildTestCatalogue,
   buildVersionedCatalogue,
@@ -41,11 +41,11 @@ test('batch evaluation gives the same result as evaluating one subject', async (
   await fc.assert(
     fc.asyncProperty(arbitraryPartialFacts(testRuleSubject), async (facts) => {
       const {evaluations} = await evaluateSubjects(catalogue, 'matter', [{id: '1', facts}], {
-        asOf: midpointDate,
+        asOf: generatedDateRangeMidpoint,
         calendar: songkranCalendar,
       })
       const alone = await evaluateRule(catalogue, 'interior/answered', {
-        asOf: midpointDate,
+        asOf: generatedDateRangeMidpoint,
         facts,
         calendar: songkranCalendar,
       })

@@ -7,7 +7,7 @@ import {runJobs, scheduleJob} from '#services/jobs'
 import {verifyTrail} from '#services/seals'
 import {serve, testDeps} from '../../../support/app.ts'
 import {onceOf} from '../../../support/database.ts'
-import {exampleProvince, seeded} from '../../../support/example.ts'
+import {createSeededTestDeps, exampleProvince} from '../../../support/example.ts'
 import {listBrokenPages} from '../../../support/page-faults.ts'
 import {signedInClient} from '../../../support/people.ts'
 import {createRecordDisposalActions, privacyRootPath} from '../../../support/privacy/disposals.ts'
@@ -37,7 +37,7 @@ onceOf(test)(
 
 test('the example’s engagements can be destroyed singly and then all together, and the remaining data stays consistent', async (t) => {
   t.timeout(240_000)
-  const deps = await seeded(t, exampleProvince)
+  const deps = await createSeededTestDeps(t, exampleProvince)
   const {db} = deps
   const nobody = await serve(t, deps)
   const as = (account: string) => signedInClient(deps, nobody, account)

@@ -8,10 +8,10 @@ import {verifyTrail} from '#services/seals'
 import {loadModuleRoutes} from '#web'
 import {buildTextUpload} from '../../../support/answers.ts'
 import {auditRetentionExpiredOn, setUpAuditDisposals} from '../../../support/audit/audit-disposals.ts'
-import {idFromPath, postAccepted, readPageJson} from '../../../support/audit/audit-plans.ts'
+import {idFromPath, postAndAssertAccepted, readPageJson} from '../../../support/audit/audit-plans.ts'
 import {
   engagementLifecycleStages,
-  engagementOffice,
+  setUpEngagementWithUsers,
   submitLinkedForm,
   today,
 } from '../../../support/audit/engagement-walk.ts'
@@ -47,7 +47,7 @@ const typed = [
 
 test('destroying an audit removes all of its text, including manually deleted records, and leaves no way to reach it', async (t) => {
   t.timeout(60_000)
-  const office = await engagementOffice(t)
+  const office = await setUpEngagementWithUsers(t)
   const {deps, people, engagement, made} = office
   const {chief, auditor, contact, peer, hr} = people
   for (const {state, come} of engagementLifecycleStages) {
@@ -59,12 +59,12 @@ test('destroying an audit removes all of its text, including manually deleted re
       endedOn: '2/1/2570',
       endReason: word,
     })
-    const paper = await postAccepted(t, auditor, `${engagement}/papers`, {
+    const paper = await postAndAssertAccepted(t, auditor, `${engagement}/papers`, {
       ...workingPaperInput,
       title: word,
       reference: 'Z-1',
     })
-    await postAccepted(t, auditor, `${paper}/removal`, {})
+    await postAndAssertAccepted(t, auditor, `${paper}/removal`, {})
     const bytes = workbookWithLayouts({
       headings: ['เลขที่เอกสาร', 'วันที่', 'ผู้รับเงิน', 'จำนวนเงิน'],
       rows: [['ฎ.1', {date: '2026-10-05'}, word, 1]],
@@ -73,7 +73,7 @@ test('destroying an audit removes all of its text, including manually deleted re
     const upload = () => auditor.client.upload(`${engagement}/ledgers/new`, {kind: 'payments', title: word}, file)
     const [, mistaken] = [await upload(), await upload()]
     await runJobs(deps)
-    await postAccepted(t, auditor, `${mistaken.location}/removal`, {})
+    await postAndAssertAccepted(t, auditor, `${mistaken.location}/removal`, {})
   }
   await runJobs(deps)
   for (const each of [word, ...typed]) t.notDeepEqual(await findTablesContaining(deps, each), [], each)
@@ -124,7 +124,7 @@ test('destroying an audit removes all of its text, including manually deleted re
   )
   t.deepEqual((await dumpRowsByTable(deps)).get('event'), before)
 
-  const report = await postAccepted(t, chief, '/audit/annual-reports', {year: '2570'})
+  const report = await postAndAssertAccepted(t, chief, '/audit/annual-reports', {year: '2570'})
   const period = `/audit/findings/report?from=${today}&to=${today}`
   const past = [
     '/audit/schedule?year=2570',
@@ -235,16 +235,21 @@ test('an audit cannot be destroyed while another audit uses one of its attachmen
   const office = await setUpAuditedAgency(t)
   const {deps, unit, agency, chief, contact, address: path, engagementId, bring} = office
   const {on, offered, destroyed} = await setUpAuditDisposals(t, office)
-  await postAccepted(t, chief, `${path}/requests`, {what: 'สัญญา', letter: 'ก', askedOn: today, dueOn: '30/1/2570'})
+  await postAndAssertAccepted(t, chief, `${path}/requests`, {
+    what: 'สัญญา',
+    letter: 'ก',
+    askedOn: today,
+    dueOn: '30/1/2570',
+  })
   const [asked] = (await readPageJson(contact, '/audits')).requests
   await contact.client.upload(`${asked.href}/delivery`, {note: ''}, buildTextUpload('สัญญา.txt'))
   const later = await createEngagementInState(deps, unit, agency, 'fieldwork')
-  const paper = await postAccepted(t, chief, `/audit/engagements/${later}/papers`, {
+  const paper = await postAndAssertAccepted(t, chief, `/audit/engagements/${later}/papers`, {
     ...workingPaperInput,
     reference: 'A-1',
   })
   const files = async () => (await deps.db.selectFrom('file').select('id').execute()).map(({id}) => id)
-  await postAccepted(t, chief, `${paper}/evidence/sent`, {sent: await files()})
+  await postAndAssertAccepted(t, chief, `${paper}/evidence/sent`, {sent: await files()})
   await bring(closed)
   await writeFixture(deps, (db) => db.updateTable('engagement').set(closed).execute())
   on(auditRetentionExpiredOn)
@@ -296,7 +301,7 @@ test('engagements sampled by an open quality assessment cannot be destroyed, and
   t.is((await chief.client.post(`${sample}/engagements`, {engagementId: others[0] ?? '', reason: 'ก'})).status, 422)
   for (const {replace} of (await readPageJson(chief, sample)).items)
     t.is((await chief.client.post(replace, {reason: 'ก'})).status, 409)
-  await postAccepted(t, chief, sample, engagementSampleInput({size: '7', reason: 'ก', version: '1'}))
+  await postAndAssertAccepted(t, chief, sample, engagementSampleInput({size: '7', reason: 'ก', version: '1'}))
   t.is((await readPageJson(chief, sample)).items.length, sampled.length)
   await writeFixture(deps, (db) =>
     db.updateTable('qualityAssessment').set({completedOn: auditRetentionExpiredOn}).execute(),

@@ -4,7 +4,7 @@ import {transact} from '#core'
 import {runJobs, scheduleJob} from '#services/jobs'
 import {auditRetentionExpiredOn, setUpAuditDisposals} from '../../../support/audit/audit-disposals.ts'
 import {idFromPath} from '../../../support/audit/audit-plans.ts'
-import {engagementLifecycleStages, engagementOffice} from '../../../support/audit/engagement-walk.ts'
+import {engagementLifecycleStages, setUpEngagementWithUsers} from '../../../support/audit/engagement-walk.ts'
 import {onServer} from '../../../support/database.ts'
 import {startTestMailServer} from '../../../support/services/smtp.ts'
 
@@ -12,7 +12,7 @@ onServer(test)(
   'destroying an audit removes its emails and search entries, even if users send and read its documents at the same time',
   async (t) => {
     t.timeout(60_000)
-    const office = await engagementOffice(t)
+    const office = await setUpEngagementWithUsers(t)
     const {deps, people, made} = office
     for (const {come} of engagementLifecycleStages) await come(t, office)
     await startTestMailServer(t, deps)

@@ -4,11 +4,11 @@ import {verifyTrail} from '#services/seals'
 import {
   paperApprovalInput,
   readActionsSignedOnPaper,
-  scan,
+  sampleScanUpload,
   setUpAuditUnitWithDraftPlan,
   submitWithScan,
 } from '../../../support/audit/audit-paper.ts'
-import {postAccepted, readPageJson} from '../../../support/audit/audit-plans.ts'
+import {postAndAssertAccepted, readPageJson} from '../../../support/audit/audit-plans.ts'
 import {auditableInput, riskScoreInput} from '../../../support/audit/auditables.ts'
 import {submitWithReason} from '../../../support/retype.ts'
 
@@ -36,11 +36,11 @@ test('a plan recorded from paper keeps its actual approval date in September and
 test('entering the scores of a risk assessment that was done on paper keeps its original date, and the scores are then locked', async (t) => {
   const office = await setUpAuditUnitWithDraftPlan(t)
   const {plan, chief, agency, record} = office
-  const road = await postAccepted(t, chief, '/audit/universe', auditableInput(agency, {year: '2570'}))
+  const road = await postAndAssertAccepted(t, chief, '/audit/universe', auditableInput(agency, {year: '2570'}))
   await record(`${plan}/from-paper`, paper)
-  await postAccepted(t, chief, '/audit/risk/reopening/2570')
-  await postAccepted(t, chief, `${road}/risk`, riskScoreInput('3'))
-  await postAccepted(t, chief, '/audit/risk/conclusion', {year: '2570', summary: 'ตามเอกสาร'})
+  await postAndAssertAccepted(t, chief, '/audit/risk/reopening/2570')
+  await postAndAssertAccepted(t, chief, `${road}/risk`, riskScoreInput('3'))
+  await postAndAssertAccepted(t, chief, '/audit/risk/conclusion', {year: '2570', summary: 'ตามเอกสาร'})
   t.like(await risks(office), {completedOn: '2026-08-20'})
   t.is((await chief.client.post('/audit/risk/reopening/2570', {})).status, 409)
 })
@@ -51,11 +51,11 @@ test('a paper approval without a scan or with impossible dates is rejected', asy
   const path = `${plan}/from-paper`
   t.regex(await refused(path, {...paper, publishedOn: '1/9/2569'}, []), /โปรดแนบไฟล์สแกน.*ต้องเป็นวันเดียวกับหรือหลังวันที่อนุมัติ/s)
   t.regex(await refused(path, {...paper, riskAssessedOn: '20/8/2570'}), /ยังไม่ถึงวันที่ที่ระบุ/)
-  const road = await postAccepted(t, chief, '/audit/universe', auditableInput(agency, {year: '2570'}))
-  await postAccepted(t, chief, `${road}/risk`, riskScoreInput('3'))
-  await postAccepted(t, chief, '/audit/risk/conclusion', {year: '2570', summary: 'ตามเอกสาร'})
+  const road = await postAndAssertAccepted(t, chief, '/audit/universe', auditableInput(agency, {year: '2570'}))
+  await postAndAssertAccepted(t, chief, `${road}/risk`, riskScoreInput('3'))
+  await postAndAssertAccepted(t, chief, '/audit/risk/conclusion', {year: '2570', summary: 'ตามเอกสาร'})
   t.regex(await refused(path, paperApprovalInput), /โปรดระบุวันที่ประเมินจริง/)
-  const empty = await postAccepted(t, chief, '/audit/plans', {year: '2569'})
+  const empty = await postAndAssertAccepted(t, chief, '/audit/plans', {year: '2569'})
   t.regex(await refused(`${empty}/from-paper`, paper), /นำเข้ารายการตรวจสอบของแผนก่อน/)
   t.is((await planRow(office)).approvedOn, null)
 })
@@ -86,7 +86,7 @@ test('withdrawing a plan’s approval returns it to draft and keeps its engageme
   const {plan, chief, deps, record, refused, mark} = office
   await record(`${plan}/from-paper`, {...paper, ...published})
   const {lineageId} = await deps.db.selectFrom('planItem').selectAll().executeTakeFirstOrThrow()
-  await postAccepted(t, chief, `/audit/engagements/planned/${lineageId}`)
+  await postAndAssertAccepted(t, chief, `/audit/engagements/planned/${lineageId}`)
   const {withdraw} = await mark(plan, 'อนุมัติ')
   t.regex(await refused(withdraw, {reason, confirmed: 'none'}, []), /จำนวนงานตรวจสอบที่อยู่ในแผน/)
   await record(withdraw, {reason}, [])
@@ -97,7 +97,7 @@ test('withdrawing a plan’s approval returns it to draft and keeps its engageme
 
   await office.recordOwn(`${plan}/from-paper`, paper)
   const first = await mark(plan, 'อนุมัติ')
-  await postAccepted(t, chief, `${plan}/editions`, {reason: 'เพิ่มงาน'})
+  await postAndAssertAccepted(t, chief, `${plan}/editions`, {reason: 'เพิ่มงาน'})
   t.regex(await refused(first.withdraw, {reason}, []), /มีฉบับถัดไปแล้ว/)
   t.regex(await refused(`${plan}/from-paper`, {...paperApprovalInput, doneOn: '1/9/2569'}), /ฉบับก่อนหน้า/)
   await office.recordOwn(`${plan}/from-paper`, {...paperApprovalInput, doneOn: '1/12/2569'})
@@ -110,7 +110,7 @@ test('withdrawing a plan’s approval returns it to draft and keeps its engageme
 
 test('a charter approval that was signed on paper can be entered and corrected, and can be withdrawn until the charter is reviewed', async (t) => {
   const {chief, deps, record, recordOwn, refused, mark} = await setUpAuditUnitWithDraftPlan(t)
-  const charter = await postAccepted(t, chief, '/audit/charter', {text: 'กฎบัตร'})
+  const charter = await postAndAssertAccepted(t, chief, '/audit/charter', {text: 'กฎบัตร'})
   const row = () => deps.db.selectFrom('auditCharter').selectAll().executeTakeFirstOrThrow()
   await record(`${charter}/from-paper`, {...paperApprovalInput, ...published})
   await record((await mark(charter, 'อนุมัติ')).correct, {...paperApprovalInput, doneOn: '5/9/2569', reason}, [])
@@ -124,13 +124,13 @@ test('a charter approval that was signed on paper can be entered and corrected, 
 
 test('a long-term plan approval that was signed on paper can be entered and corrected, and can be withdrawn until an annual plan cites the plan', async (t) => {
   const {chief, agency, deps, record, recordOwn, refused, mark} = await setUpAuditUnitWithDraftPlan(t)
-  const plan = await postAccepted(t, chief, '/audit/long-term-plans', {
+  const plan = await postAndAssertAccepted(t, chief, '/audit/long-term-plans', {
     fromYear: '2569',
     toYear: '2573',
     strategy: 'ตามความเสี่ยง',
   })
   await refused(`${plan}/from-paper`, paperApprovalInput)
-  await postAccepted(t, chief, `${plan}/items`, {
+  await postAndAssertAccepted(t, chief, `${plan}/items`, {
     what: 'การเงิน',
     agencyId: agency,
     kind: 'financial',
@@ -144,18 +144,19 @@ test('a long-term plan approval that was signed on paper can be entered and corr
   await record((await mark(plan, 'อนุมัติ')).withdraw, {reason}, [])
   t.like(await row(), {state: 'draft'})
   await recordOwn(`${plan}/from-paper`, paperApprovalInput)
-  await postAccepted(t, chief, '/audit/plans', {year: '2571'})
+  await postAndAssertAccepted(t, chief, '/audit/plans', {year: '2571'})
   t.regex(await refused((await mark(plan, 'อนุมัติ')).withdraw, {reason}, []), /อ้างอิงแผนฉบับนี้/)
 })
 
 test('a wrongly recorded signature on a submitted plan can be withdrawn until the plan is published', async (t) => {
   const office = await setUpAuditUnitWithDraftPlan(t)
   const {plan, chief, governor, deps, record, refused} = office
-  await postAccepted(t, chief, `${plan}/proposal`, {route: 'governor', note: ''})
+  await postAndAssertAccepted(t, chief, `${plan}/proposal`, {route: 'governor', note: ''})
   const {id} = await deps.db.selectFrom('decision').select('id').executeTakeFirstOrThrow()
   const path = decisionPath(id)
   const signed = {signer: governor.accountId, outcome: 'approve', signedOn: '25/1/2570'}
-  const sign = (by: typeof record | typeof office.recordOwn) => by(`${path}/paper`, signed, [{...scan, field: 'scan'}])
+  const sign = (by: typeof record | typeof office.recordOwn) =>
+    by(`${path}/paper`, signed, [{...sampleScanUpload, field: 'scan'}])
   const {id: stepId} = await deps.db.selectFrom('decisionStep').select('id').executeTakeFirstOrThrow()
   await sign(record)
   await record(`${path}/mistake`, {stepId, reason}, [])
@@ -170,8 +171,8 @@ test('a paper signature that confirms an earlier approval must be verified by a 
   const {plan, chief, governor, recordOwn} = office
   const earlier = {earlierOn: '25/9/2569', earlierBy: 'governor', earlierLetter: 'มห 1/1'}
   t.is(await submitWithReason(chief.client, `${plan}/foundation`, earlier), 303)
-  const request = await postAccepted(t, chief, `${plan}/proposal`, {route: 'governor', note: ''})
+  const request = await postAndAssertAccepted(t, chief, `${plan}/proposal`, {route: 'governor', note: ''})
   const signed = {signer: governor.accountId, outcome: 'approve', signedOn: '25/1/2570'}
-  await recordOwn(`${request}/paper`, signed, [{...scan, field: 'scan'}])
+  await recordOwn(`${request}/paper`, signed, [{...sampleScanUpload, field: 'scan'}])
   t.like(await planRow(office), {approvedOn: '2026-09-25'})
 })

@@ -1,6 +1,6 @@
 import test from 'ava'
 import {runComplianceCheck} from '#modules/compliance'
-import {auditOffice} from '../../../support/audit/audit-office.ts'
+import {setUpAuditOffice} from '../../../support/audit/audit-office.ts'
 import {
   readActionsSignedOnPaper,
   setUpAuditUnitWithDraftPlan,
@@ -17,7 +17,7 @@ test('an audit unit enters its existing plan, audit and findings with their actu
   const {
     chief: {client},
     deps: {db},
-  } = await auditOffice(t, {today: '2027-01-25'})
+  } = await setUpAuditOffice(t, {today: '2027-01-25'})
   const {plan, engagement, underWay} = await enterExistingAuditWork(client, agency)
   const items = await db.selectFrom('planItem').select('months').orderBy('position').execute()
   t.deepEqual(items, [{months: '[11,12,1]'}, {months: '[3]'}])

@@ -2,9 +2,9 @@ import test, {type ExecutionContext} from 'ava'
 import {translator} from '#core'
 import {auditResultsLivePage} from '#modules/audit/follow-up/annual-report/live.ts'
 import {runComplianceCheck} from '#modules/compliance'
-import {auditOffice} from '../../../support/audit/audit-office.ts'
-import {readActionsSignedOnPaper, scan, submitWithScan} from '../../../support/audit/audit-paper.ts'
-import {extractFormErrors, postAccepted, readPageJson} from '../../../support/audit/audit-plans.ts'
+import {setUpAuditOffice} from '../../../support/audit/audit-office.ts'
+import {readActionsSignedOnPaper, sampleScanUpload, submitWithScan} from '../../../support/audit/audit-paper.ts'
+import {extractFormErrors, postAndAssertAccepted, readPageJson} from '../../../support/audit/audit-plans.ts'
 import {setUpAuditInFieldwork, writeFixture} from '../../../support/audit/findings.ts'
 import {
   type EngagementReadyForReport,
@@ -23,14 +23,14 @@ const sending = {others: 'สตง.', letter: 'ยส 1/9', sentOn: '15/1/2570'
 /** Returns a function that submits a form as the chief auditor and asserts the response status. */
 const sender =
   (t: ExecutionContext, {chief}: Pick<EngagementReadyForReport, 'chief'>) =>
-  async (status: number, path: string, fields: Record<string, string>, files: (typeof scan)[] = []) => {
+  async (status: number, path: string, fields: Record<string, string>, files: (typeof sampleScanUpload)[] = []) => {
     const sent = await submitWithScan(chief.client, path, fields, files)
     t.is(sent.status, status, `${path}: ${extractFormErrors(sent.text)}`)
     return sent.location ?? sent.text
   }
 
 async function movedIn(t: ExecutionContext) {
-  const office = await auditOffice(t, {today: '2027-01-25'})
+  const office = await setUpAuditOffice(t, {today: '2027-01-25'})
   const {engagement} = await enterExistingAuditWork(office.chief.client, 'สำนักงานคลังจังหวัดมุกดาหาร')
   const row = () => office.deps.db.selectFrom('engagement').selectAll().executeTakeFirstOrThrow()
   return {...office, engagement, row, form: `${engagement}/report/from-paper`, post: sender(t, office)}
@@ -48,14 +48,14 @@ test('last year’s annual report recorded from paper shows only its scan, and t
   t.is((await submitWithScan(auditor.client, annualForm, paper)).status, 403)
   await post(422, annualForm, paper)
   for (const wrong of [{year: '2570'}, {doneOn: '1/9/2568'}, {doneOn: '1/2/2570'}])
-    await post(422, annualForm, {...paper, ...wrong}, [scan])
+    await post(422, annualForm, {...paper, ...wrong}, [sampleScanUpload])
   t.truthy(await published())
-  const report = await post(303, annualForm, paper, [scan])
+  const report = await post(303, annualForm, paper, [sampleScanUpload])
   t.is(await published(), null)
   t.is((await readPageJson(chief, report)).figures, undefined)
   t.regex((await chief.client.get(report)).text, /หนังสือ\.pdf/)
   t.is((await chief.client.get(`${report}/print`)).status, 404)
-  await post(422, annualForm, paper, [scan])
+  await post(422, annualForm, paper, [sampleScanUpload])
   await post(409, `${report}/revision`, {reason})
   const [{correct = '', withdraw = ''} = {}] = await readActionsSignedOnPaper(chief.client, report)
   await post(422, correct, {...noted, doneOn: '1/9/2568', reason})
@@ -63,7 +63,7 @@ test('last year’s annual report recorded from paper shows only its scan, and t
   t.like(await stored(), {state: 'noted', notedOn: '2026-11-20'})
   await post(303, withdraw, {reason})
   t.like(await stored(), {state: 'draft', notedOn: null})
-  t.is(await post(303, annualForm, paper, [scan]), report)
+  t.is(await post(303, annualForm, paper, [sampleScanUpload]), report)
 })
 
 test('an audit reported on paper counts as completed on its actual dates, and details that were never entered cause no breach', async (t) => {
@@ -72,9 +72,9 @@ test('an audit reported on paper counts as completed on its actual dates, and de
   t.true((await chief.client.get(engagement)).text.includes(form))
   await post(422, form, reported)
   for (const name of ['fieldworkEndedOn', 'reportSubmittedOn', 'doneOn'])
-    for (const day of ['1/11/2569', '1/2/2570']) await post(422, form, {...reported, [name]: day}, [scan])
-  await post(303, form, reported, [scan])
-  await post(409, form, reported, [scan])
+    for (const day of ['1/11/2569', '1/2/2570']) await post(422, form, {...reported, [name]: day}, [sampleScanUpload])
+  await post(303, form, reported, [sampleScanUpload])
+  await post(409, form, reported, [sampleScanUpload])
   await post(409, `${engagement}/report/edit`, {summary: 'แก้', rating: '', version: '1'})
   await post(409, `${engagement}/report/proposal`, proposal)
   const {text} = await chief.client.get(`${engagement}/report`)
@@ -91,7 +91,7 @@ test('an audit reported on paper counts as completed on its actual dates, and de
     'final-communication-complete': 'undecided',
   })
   await post(303, `${engagement}/closure`, {onDay: '25/12/2569'})
-  const annual = await postAccepted(t, chief, '/audit/annual-reports', {year: '2570'})
+  const annual = await postAndAssertAccepted(t, chief, '/audit/annual-reports', {year: '2570'})
   t.like((await readPageJson(chief, annual)).figures, {reported: 1, inTime: 1, closed: 1})
   for (const path of [engagement, `${engagement}/distribution`, '/recorded-later'])
     t.is((await chief.client.get(path)).status, 200, path)
@@ -99,7 +99,7 @@ test('an audit reported on paper counts as completed on its actual dates, and de
 
 test('a paper report’s dates can be corrected if they stay in sequence, and the report can be withdrawn until later steps depend on it', async (t) => {
   const {chief, engagement, form, post, row} = await movedIn(t)
-  await post(303, form, reported, [scan])
+  await post(303, form, reported, [sampleScanUpload])
   await post(303, `${engagement}/closure`, {onDay: '25/12/2569'})
   const [, {correct = '', withdraw = ''} = {}] = await readActionsSignedOnPaper(chief.client, engagement)
   for (const doneOn of ['14/12/2569', '26/12/2569']) await post(422, correct, {...noted, doneOn, reason})
@@ -112,7 +112,7 @@ test('a paper report’s dates can be corrected if they stay in sequence, and th
   await post(303, `${engagement}/mistake`, {reason})
   await post(303, withdraw, {reason})
   t.like(await row(), {state: 'fieldwork', fieldworkEndedOn: null, reportDecidedOn: null, atReport: null})
-  await post(303, form, reported, [scan])
+  await post(303, form, reported, [sampleScanUpload])
   await post(303, `${engagement}/distribution/report`, sending)
   await post(409, (await readActionsSignedOnPaper(chief.client, engagement))[1]?.withdraw ?? '', {reason})
 })
@@ -125,15 +125,15 @@ test('a report cannot be recorded from paper for an audit that has findings in M
   const paper = {...reported, version: String((await row()).version)}
   await tie((await row()).id)
   t.false((await chief.client.get(engagement)).text.includes(form))
-  t.regex(await post(409, form, paper, [scan]), /ใช้ได้เฉพาะ/)
+  t.regex(await post(409, form, paper, [sampleScanUpload]), /ใช้ได้เฉพาะ/)
   await tie(null)
-  await post(303, form, paper, [scan])
+  await post(303, form, paper, [sampleScanUpload])
 })
 
 test('a report cannot be recorded from paper for an audit that was started in Mukda', async (t) => {
   const office = await setUpAuditInFieldwork(t, {state: 'fieldwork'})
   const paper = {...reported, version: String((await office.engagement()).version)}
-  t.regex(await sender(t, office)(409, `${office.address}/report/from-paper`, paper, [scan]), /ใช้ได้เฉพาะ/)
+  t.regex(await sender(t, office)(409, `${office.address}/report/from-paper`, paper, [sampleScanUpload]), /ใช้ได้เฉพาะ/)
 })
 
 function pen(t: ExecutionContext, office: EngagementReadyForReport) {
@@ -141,7 +141,7 @@ function pen(t: ExecutionContext, office: EngagementReadyForReport) {
   const signature = {signer: office.governor.accountId, outcome: 'note', signedOn: '15/1/2570'}
   return {
     post,
-    sign: (path: string) => post(303, `${path}/paper`, signature, [{...scan, field: 'scan'}]),
+    sign: (path: string) => post(303, `${path}/paper`, signature, [{...sampleScanUpload, field: 'scan'}]),
     async takeBack(status: number, path: string) {
       const steps = await office.deps.db.selectFrom('decisionStep').selectAll().execute()
       const stepId = steps.find(({decisionId}) => path.endsWith(decisionId))?.id ?? ''
@@ -164,7 +164,7 @@ test('the record that an audit report was signed on paper can be withdrawn until
   await takeBack(409, first)
   const second = await post(303, `${report}/proposal`, proposal)
   const hr = await office.staff('hr-head', 'ผู้ตรวจเทียบ')
-  const signAmended = async () => postAccepted(t, hr, await sign(second), {outcome: 'confirmed'})
+  const signAmended = async () => postAndAssertAccepted(t, hr, await sign(second), {outcome: 'confirmed'})
   await signAmended()
   await takeBack(303, second)
   const editions = await deps.db.selectFrom('engagementReport').select('state').orderBy('edition').execute()

@@ -3,17 +3,17 @@ import test from 'ava'
 import {engagementReportApproval} from '#modules/audit/fieldwork/report/report.paper.ts'
 import {findingEditionApproval} from '#modules/audit/follow-up/finding/edition/edition.paper.ts'
 import {disagreeingResponse, setUpFindingResponses} from '../../../support/answers.ts'
-import {auditOffice} from '../../../support/audit/audit-office.ts'
+import {setUpAuditOffice} from '../../../support/audit/audit-office.ts'
 import {
   approveInput,
   idFromPath,
   planItemInput,
-  postAccepted,
+  postAndAssertAccepted,
   readPageJson,
   returnForRevisionInput,
   setUpAuditPlanning,
 } from '../../../support/audit/audit-plans.ts'
-import {engagementLifecycleStages, engagementOffice} from '../../../support/audit/engagement-walk.ts'
+import {engagementLifecycleStages, setUpEngagementWithUsers} from '../../../support/audit/engagement-walk.ts'
 import {setUpOpenedEngagement} from '../../../support/audit/engagements.ts'
 import {editWordingAndAssertAccess} from '../../../support/audit/rewording.ts'
 import {auditorRelativeInput, setUpUnscheduledEngagement} from '../../../support/audit/schedule.ts'
@@ -31,8 +31,9 @@ for (const kind of ['declared', 'kin'])
     const {chief, auditor, governor, engagement, agency} = await setUpOpenedEngagement(t)
     const team = `${engagement}/team`
     const officialId = chief.caller.actor.officialId ?? ''
-    if (kind === 'kin') await postAccepted(t, chief, `/audit/auditors/${officialId}/kin`, auditorRelativeInput(agency))
-    else await postAccepted(t, chief, `${team}/impairments`, {what: 'เคยเป็นที่ปรึกษาโครงการนี้', declaredOn: today})
+    if (kind === 'kin')
+      await postAndAssertAccepted(t, chief, `/audit/auditors/${officialId}/kin`, auditorRelativeInput(agency))
+    else await postAndAssertAccepted(t, chief, `${team}/impairments`, {what: 'เคยเป็นที่ปรึกษาโครงการนี้', declaredOn: today})
     const links = async () =>
       (await readPageJson(chief, team)).independence.flatMap((each: {impairments: []}) => each.impairments)[0]
     const assign = () => chief.client.post(`${team}/members`, {officialId, role: 'member', fromDay: today})
@@ -40,7 +41,7 @@ for (const kind of ['declared', 'kin'])
     const safeguard = 'ให้ผู้ตรวจสอบอื่นทำส่วนนั้น'
     const input = async () => ({safeguard, version: String((await readPageJson(chief, draft)).form.version)})
     t.is((await chief.client.post(draft, {...(await input()), safeguard: ''})).status, 422)
-    await postAccepted(t, chief, draft, await input())
+    await postAndAssertAccepted(t, chief, draft, await input())
     t.is((await chief.client.post(draft, await input())).status, 303, 'an unchanged draft can be saved again')
     const {print} = await links()
     t.regex(await printedText(chief.client, print), /\(ร่าง\).*ให้ผู้ตรวจสอบอื่นทำส่วนนั้น/s)
@@ -67,12 +68,12 @@ test('a printed finding is marked as a draft until it is issued, and a report th
   await office.issued()
   t.notRegex(await printedText(chief.client, `${finding}/print`), draftMark)
   await office.bring({responseDueOn: '2027-01-14'})
-  await postAccepted(t, governor, `${await office.sendsUp()}/signature`, returnForRevisionInput)
+  await postAndAssertAccepted(t, governor, `${await office.sendsUp()}/signature`, returnForRevisionInput)
   t.regex(await printedText(chief.client, `${report}/print?edition=1`), draftMark)
 })
 
 test('plan, programme and matrix are marked as drafts until they are approved', async (t) => {
-  const office = await engagementOffice(t)
+  const office = await setUpEngagementWithUsers(t)
   const areMarked = () =>
     Array.fromAsync(['plan', 'programme', 'matrix'], async (name) =>
       draftMark.test(await printedText(office.people.chief.client, `${office.engagement}/${name}/print`)),
@@ -97,7 +98,7 @@ test('a printed working paper is marked as a draft until it is reviewed, but can
 
 for (const departure of ['retirement', 'transfer'])
   test(`after the chief auditor's ${departure} the successor is named as signer, even if the former role assignment has not ended`, async (t) => {
-    const {deps, id, unit, staff, chief, auditor} = await auditOffice(t)
+    const {deps, id, unit, staff, chief, auditor} = await setUpAuditOffice(t)
     const signerName = async () => (await readPageJson(auditor, '/audit/schedule/print')).signerName
     t.is(await signerName(), 'หัวหน้าตรวจสอบ')
     const move = {officialId: chief.caller.actor.officialId ?? '', toUnitId: id('สำนักงานคลังจังหวัดมุกดาหาร')}
@@ -118,7 +119,7 @@ for (const departure of ['retirement', 'transfer'])
 test('the warnings about a plan are printed on its draft and its approval slip, but not on the archived plan', async (t) => {
   const office = await setUpAuditPlanning(t)
   const {chief, auditor, governor, plan, agency} = office
-  await postAccepted(t, chief, `${plan}/items`, planItemInput(office))
+  await postAndAssertAccepted(t, chief, `${plan}/items`, planItemInput(office))
   const objections: {text: string}[] = (await readPageJson(chief, `${plan}/proposal`)).against.items
   const arePrinted = async (path: string) => {
     const printed = await printedText(chief.client, `${path}/print?lang=en`)
@@ -127,10 +128,15 @@ test('the warnings about a plan are printed on its draft and its approval slip, 
   t.true(await arePrinted(plan))
   const request = await office.propose()
   t.true(await arePrinted(request))
-  await postAccepted(t, chief, `/audit/auditors/${auditor.caller.actor.officialId}/kin`, auditorRelativeInput(agency))
+  await postAndAssertAccepted(
+    t,
+    chief,
+    `/audit/auditors/${auditor.caller.actor.officialId}/kin`,
+    auditorRelativeInput(agency),
+  )
   const [barred] = (await readPageJson(chief, plan)).capacity.warnings
   t.true((await printedText(governor.client, `${request}/print`)).includes(barred))
-  await postAccepted(t, governor, `${request}/signature`, approveInput)
+  await postAndAssertAccepted(t, governor, `${request}/signature`, approveInput)
   t.false(await arePrinted(plan))
 })
 

@@ -1,13 +1,13 @@
 import test, {type ExecutionContext} from 'ava'
 import {Refusal} from '#lib'
-import {listTeamMembersFrom} from '#modules/audit/planning/schedule/slot.store.ts'
+import {listTeamMembersFromDate} from '#modules/audit/planning/schedule/slot.store.ts'
 import {runComplianceCheck} from '#modules/compliance'
 import type {Staff} from '../../../support/audit/audit-office.ts'
 import {
   extractFormErrors,
   idFromPath,
   planItemInput,
-  postAccepted,
+  postAndAssertAccepted,
   readPageJson,
   setUpAuditPlanning,
 } from '../../../support/audit/audit-plans.ts'
@@ -45,7 +45,7 @@ async function office(t: ExecutionContext) {
   const third = await staff('auditor', 'ผู้รับมอบ', {officialId: thirdId})
   const hr = (await staff('hr-head', 'ฝ่ายบุคคล')).client
   await place(other, {fromDay: '1/11/2570', toDay: '26/11/2570', personDays: '20'})
-  await postAccepted(
+  await postAndAssertAccepted(
     t,
     chief,
     `${engagement}/programme/procedures`,
@@ -57,7 +57,7 @@ async function office(t: ExecutionContext) {
     (await readPageJson(chief, schedule2571Path)).items.find((row: {id: string}) => row.id === id)
   async function notify(more: Record<string, string> = {}) {
     const {form} = await readPageJson(chief, `${engagement}/preparation`)
-    await postAccepted(t, chief, `${engagement}/preparation`, {
+    await postAndAssertAccepted(t, chief, `${engagement}/preparation`, {
       ...prefilledValues(form),
       scope: 'ทั้งปี',
       letter: 'มห 1/1',
@@ -110,7 +110,7 @@ test('an audit notice omits an auditor who leaves before the audit, and requires
 test('the proposed schedule reassigns a retiring auditor’s days to other auditors', async (t) => {
   const {deps, chief, auditor, other, rowOf} = await office(t)
   await setRetirementDate(deps, auditor, '2027-11-15')
-  await postAccepted(
+  await postAndAssertAccepted(
     t,
     chief,
     scheduleProposal2571Path,
@@ -179,14 +179,14 @@ async function passedInVain(t: ExecutionContext, wasMember: boolean) {
   const made = await office(t)
   const {deps, hr, chief, other, thirdId, engagement, transfer} = made
   if (wasMember)
-    await postAccepted(t, chief, `${engagement}/team/members`, {
+    await postAndAssertAccepted(t, chief, `${engagement}/team/members`, {
       officialId: thirdId,
       role: 'member',
       fromDay: '15/1/2570',
     })
   const order = await transfer('15/11/2570')
   const path = `/personnel/officials/${other}/handover`
-  await postAccepted(t, chief, path, {
+  await postAndAssertAccepted(t, chief, path, {
     ...prefilledValues((await readPageJson(chief, path)).form),
     fromDay: '15/11/2570',
     successor: 'สาม ใจดี',
@@ -198,7 +198,7 @@ async function passedInVain(t: ExecutionContext, wasMember: boolean) {
     effectiveOn: '15/11/2570',
   })
   async function roles() {
-    const team = await listTeamMembersFrom(deps.db, idFromPath(engagement), '2027-11-15')
+    const team = await listTeamMembersFromDate(deps.db, idFromPath(engagement), '2027-11-15')
     return [other, thirdId].map((id) => team.flatMap(({officialId, role}) => (officialId === id ? role : [])).join())
   }
   t.deepEqual(await roles(), ['', 'lead'])
@@ -214,9 +214,9 @@ for (const wasMember of [true, false])
     const his = `/personnel/officials/${thirdId}/handover`
     const {form, groups} = await readPageJson(chief, his)
     const onlyDays = {fromDay: '15/11/2570', successor: 'สอง ใจดี', [groups.at(-1).rows[0].way.name]: 'pass'}
-    await postAccepted(t, chief, his, {version: String(prefilledValues(form).version), ...onlyDays})
+    await postAndAssertAccepted(t, chief, his, {version: String(prefilledValues(form).version), ...onlyDays})
     t.deepEqual(await roles(), ['member', 'lead'])
-    await postAccepted(t, chief, back, settled)
+    await postAndAssertAccepted(t, chief, back, settled)
     t.deepEqual(await roles(), ['lead', wasMember ? 'member' : ''])
   })
 
@@ -225,12 +225,12 @@ test('when a handover is reversed, its scheduled days cannot be marked as return
   await place(other, {fromDay: '29/11/2570', toDay: '29/11/2570', personDays: '1'})
   const [, days] = (await readPageJson(chief, back)).rows
   t.is((await chief.client.post(back, {[days.outcome.name]: 'returned'})).status, 422)
-  await postAccepted(t, chief, back, {[days.outcome.name]: 'keep'})
+  await postAndAssertAccepted(t, chief, back, {[days.outcome.name]: 'keep'})
 })
 
 test('a successor who keeps the scheduled days stays on the team when the lead role is returned', async (t) => {
   const {chief, back, roles} = await passedInVain(t, false)
-  await postAccepted(t, chief, back, {[(await readPageJson(chief, back)).rows[0].outcome.name]: 'back'})
+  await postAndAssertAccepted(t, chief, back, {[(await readPageJson(chief, back)).rows[0].outcome.name]: 'back'})
   t.deepEqual(await roles(), ['lead', 'member'])
 })
 
@@ -251,16 +251,16 @@ test('audit work cannot be handed over to an auditor who is already booked or no
   const his = await loadModuleResponsibilities(deps, 'audit', auditor, '2027-10-01')
   const why = async () =>
     (await t.throwsAsync(his.passAll(chief, third), {instanceOf: Refusal})).problems[0]?.message.key
-  await postAccepted(t, chief, '/audit/schedule/slots', scheduleSlotInput(await special('งานอื่น'), thirdId))
+  await postAndAssertAccepted(t, chief, '/audit/schedule/slots', scheduleSlotInput(await special('งานอื่น'), thirdId))
   t.is(await why(), 'schedule.warning.engagement')
-  await postAccepted(t, third, `/audit/auditors/${thirdId}/kin`, auditorRelativeInput(agency))
+  await postAndAssertAccepted(t, third, `/audit/auditors/${thirdId}/kin`, auditorRelativeInput(agency))
   t.is(await why(), 'team.problem.barred')
   await his.passAll(chief, chief)
 })
 
 test('a draft plan that assigns an audit to an auditor who will have retired cannot be submitted until the audit is reassigned', async (t) => {
   const {deps, chief, auditor, agency, auditors, plan, propose} = await setUpAuditPlanning(t)
-  await postAccepted(t, chief, `${plan}/items`, planItemInput({agency, auditors}))
+  await postAndAssertAccepted(t, chief, `${plan}/items`, planItemInput({agency, auditors}))
   await setRetirementDate(deps, auditor, '2027-10-01')
   t.regex(await textOf(chief, `${plan}/proposal`), /เริ่มหลังวันที่ นายสอง/)
   t.is((await chief.client.post(`${plan}/proposal`, {route: 'governor', note: ''})).status, 409)
@@ -296,10 +296,10 @@ for (const at of [0, 1])
     const path = `/personnel/officials/${auditors[at]}/handover`
     const {form, groups} = await readPageJson(chief, path)
     const onlyAudit = {fromDay: '15/1/2570', successor: 'สาม ใจดี', [groups.at(-1).rows[0].way.name]: 'pass'}
-    await postAccepted(t, chief, path, {version: String(prefilledValues(form).version), ...onlyAudit})
+    await postAndAssertAccepted(t, chief, path, {version: String(prefilledValues(form).version), ...onlyAudit})
     const [{href}] = (await readPageJson(chief, '/audit/engagements?year=2571')).items
     const team = async () =>
-      (await listTeamMembersFrom(deps.db, idFromPath(href), '2027-01-20'))
+      (await listTeamMembersFromDate(deps.db, idFromPath(href), '2027-01-20'))
         .map(({role, officialId}) => [role, officialId])
         .sort()
     const led = ([lead, member]: string[]) => [
@@ -314,7 +314,12 @@ for (const at of [0, 1])
       effectiveOn,
     })
     deps.clock.today = () => '2027-01-20'
-    await postAccepted(t, chief, `${path}/return`, prefilledValues((await readPageJson(chief, `${path}/return`)).form))
+    await postAndAssertAccepted(
+      t,
+      chief,
+      `${path}/return`,
+      prefilledValues((await readPageJson(chief, `${path}/return`)).form),
+    )
     t.deepEqual(await team(), led(auditors))
   })
 
@@ -322,12 +327,12 @@ test('a review note on a departed auditor’s working paper becomes a task for t
   const {deps, unit, staff, chief, auditor, engagementId, paper} = await workingPaperOffice(t)
   const officialId = await insertTestOfficial(deps, unit)
   const third = await staff('auditor', 'ผู้รับมอบ', {officialId})
-  await postAccepted(t, chief, `/audit/engagements/${engagementId}/team/members`, {
+  await postAndAssertAccepted(t, chief, `/audit/engagements/${engagementId}/team/members`, {
     officialId,
     role: 'member',
     fromDay: '15/1/2570',
   })
-  await postAccepted(t, chief, `${await paper()}/notes`, {note: 'ขาดหลักฐาน'})
+  await postAndAssertAccepted(t, chief, `${await paper()}/notes`, {note: 'ขาดหลักฐาน'})
   t.notRegex(await textOf(third, '/'), /#note-/)
   await setRetirementDate(deps, auditor, '2027-01-15')
   t.regex(await textOf(third, '/'), /#note-/)
@@ -345,7 +350,7 @@ test('compliance results for past dates still include an auditor who has since l
 
 test('a plan can be submitted even if all auditors are leaving, and then names their successors by position', async (t) => {
   const {deps, chief, auditor, agency, auditors, plan, propose} = await setUpAuditPlanning(t)
-  await postAccepted(t, chief, `${plan}/items`, planItemInput({agency, auditors}))
+  await postAndAssertAccepted(t, chief, `${plan}/items`, planItemInput({agency, auditors}))
   for (const each of [chief, auditor]) await setRetirementDate(deps, each, '2027-10-01')
   t.regex(await textOf(chief, await propose()), /ผู้มาดำรงตำแหน่งแทนนายสอง/)
 })

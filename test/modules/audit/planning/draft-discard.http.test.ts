@@ -7,7 +7,7 @@ import {
   approveInput,
   idFromPath,
   planItemInput,
-  postAccepted,
+  postAndAssertAccepted,
   readPageJson,
   returnForRevisionInput,
   setUpAuditPlanning,
@@ -21,7 +21,7 @@ async function saidOn(who: Staff, list: string, headers: Headers, lang = 'th') {
   return (await who.client.get(`${list}?lang=${lang}`, {cookie: `${who.cookie}; ${text.split(';')[0]}`})).text
 }
 
-const discarded = async (t: Parameters<typeof postAccepted>[0], who: Staff, draft: string, list: string) => {
+const discarded = async (t: Parameters<typeof postAndAssertAccepted>[0], who: Staff, draft: string, list: string) => {
   const {version} = (await readPageJson(who, `${draft}/removal`)).form
   const sent = await who.client.post(`${draft}/removal`, {reason, version: String(version)})
   t.is(sent.status, 303, sent.text)
@@ -32,8 +32,8 @@ const discarded = async (t: Parameters<typeof postAccepted>[0], who: Staff, draf
 test('discarding a draft plan deletes all of its content, and the audit trail records the plan and the reason', async (t) => {
   const office = await setUpAuditPlanning(t)
   const {deps, auditor, governor, unit, plan, road, well} = office
-  await postAccepted(t, auditor, `${plan}/items`, planItemInput(office, {auditableId: idFromPath(road)}))
-  await postAccepted(t, auditor, `${plan}/omissions/${idFromPath(well)}`, {reason: 'สตง. ตรวจแล้ว'})
+  await postAndAssertAccepted(t, auditor, `${plan}/items`, planItemInput(office, {auditableId: idFromPath(road)}))
+  await postAndAssertAccepted(t, auditor, `${plan}/omissions/${idFromPath(well)}`, {reason: 'สตง. ตรวจแล้ว'})
   await runJobs(deps)
   t.regex((await auditor.client.get(plan)).text, new RegExp(`menu-item" href="${plan}/removal"`))
   t.regex((await auditor.client.get(`${plan}/removal`)).text, /btn-grave" type="submit">ลบฉบับร่าง/)
@@ -54,16 +54,16 @@ test('discarding a draft plan deletes all of its content, and the audit trail re
   const event = await governor.client.get(items[0].href)
   for (const text of ['ลบฉบับร่าง', 'แผนการตรวจสอบประจำปี พ.ศ. 2571', reason]) t.true(event.text.includes(text), text)
   t.like((await verifyTrail(deps)) as object, {problems: []})
-  await postAccepted(t, auditor, '/audit/plans', {year: '2571'})
-  await postAccepted(t, auditor, `${road}/removal`)
+  await postAndAssertAccepted(t, auditor, '/audit/plans', {year: '2571'})
+  await postAndAssertAccepted(t, auditor, `${road}/removal`)
 })
 
 test('discarding a returned plan removes its pending task, and its approval request stays readable for the approver', async (t) => {
   const office = await setUpAuditPlanning(t)
   const {chief, governor, plan, propose} = office
-  await postAccepted(t, chief, `${plan}/items`, planItemInput(office))
+  await postAndAssertAccepted(t, chief, `${plan}/items`, planItemInput(office))
   const paper = await propose()
-  await postAccepted(t, governor, `${paper}/signature`, returnForRevisionInput)
+  await postAndAssertAccepted(t, governor, `${paper}/signature`, returnForRevisionInput)
   const waits = async () => JSON.stringify(await readPageJson(chief, '/')).includes('แก้ไขเรื่องที่ถูกส่งกลับ')
   t.true(await waits())
   await discarded(t, chief, plan, '/audit/plans')
@@ -77,44 +77,44 @@ test('discarding a returned plan removes its pending task, and its approval requ
 test('a plan that has been submitted or approved in the meantime cannot be discarded, and the typed reason is preserved', async (t) => {
   const office = await setUpAuditPlanning(t)
   const {chief, auditor, governor, plan, propose} = office
-  await postAccepted(t, auditor, `${plan}/items`, planItemInput(office))
+  await postAndAssertAccepted(t, auditor, `${plan}/items`, planItemInput(office))
   const {version} = (await readPageJson(auditor, `${plan}/removal`)).form
   const paper = await propose()
   const late = await auditor.client.post(`${plan}/removal`, {reason, version: String(version)})
   t.is(late.status, 409)
   t.regex(late.text, new RegExp(reason))
   t.is((await auditor.client.get(`${plan}/removal`)).status, 409)
-  await postAccepted(t, governor, `${paper}/signature`, approveInput)
+  await postAndAssertAccepted(t, governor, `${paper}/signature`, approveInput)
   t.is((await auditor.client.post(`${plan}/removal`, {reason, version: '3'})).status, 409)
   t.deepEqual((await readPageJson(auditor, plan)).menu, [])
-  await postAccepted(t, chief, `${plan}/editions`, {reason: 'ตรวจเพิ่ม'})
+  await postAndAssertAccepted(t, chief, `${plan}/editions`, {reason: 'ตรวจเพิ่ม'})
   await discarded(t, chief, plan, plan)
   t.like(await readPageJson(chief, plan), {badge: {label: 'อนุมัติแล้ว'}, editions: {length: 1}, items: {length: 1}})
   t.regex(JSON.stringify((await readPageJson(chief, plan)).history), /ลบร่างแผนฉบับแก้ไข/)
-  await postAccepted(t, chief, `${plan}/editions`, {reason: 'ตรวจเพิ่มอีกครั้ง'})
+  await postAndAssertAccepted(t, chief, `${plan}/editions`, {reason: 'ตรวจเพิ่มอีกครั้ง'})
 })
 
 test('drafts of long-term plans and charters can be discarded without affecting the approved versions', async (t) => {
   const office = await setUpAuditPlanning(t)
   const {chief, auditor, governor, agency} = office
   const years = {fromYear: '2571', toYear: '2573', strategy: 'ตรวจเรื่องเสี่ยงสูงก่อน', version: '0'}
-  const longTerm = await postAccepted(t, auditor, '/audit/long-term-plans', years)
+  const longTerm = await postAndAssertAccepted(t, auditor, '/audit/long-term-plans', years)
   const road = {what: 'ถนน', agencyId: agency, kind: 'compliance', years: ['2571'], why: '', version: '0'}
-  await postAccepted(t, auditor, `${longTerm}/items`, road)
-  const charter = await postAccepted(t, auditor, '/audit/charter', {text: 'วัตถุประสงค์', version: '0'})
+  await postAndAssertAccepted(t, auditor, `${longTerm}/items`, road)
+  const charter = await postAndAssertAccepted(t, auditor, '/audit/charter', {text: 'วัตถุประสงค์', version: '0'})
   const route = {route: 'governor', note: ''}
   for (const draft of [longTerm, charter]) {
     const open = await readPageJson(auditor, draft)
     t.is(open.menu.length, 1)
-    const paper = await postAccepted(t, chief, `${draft}/proposal`, route)
+    const paper = await postAndAssertAccepted(t, chief, `${draft}/proposal`, route)
     const refused = await auditor.client.post(`${draft}/removal`, {reason, version: '2'})
     t.is(refused.status, 409, draft)
-    await postAccepted(t, governor, `${paper}/signature`, approveInput)
+    await postAndAssertAccepted(t, governor, `${paper}/signature`, approveInput)
     t.is((await auditor.client.get(`${draft}/removal`)).status, 409)
   }
-  const next = await postAccepted(t, auditor, `${longTerm}/editions`)
+  const next = await postAndAssertAccepted(t, auditor, `${longTerm}/editions`)
   await discarded(t, auditor, next, '/audit/long-term-plans')
-  const second = await postAccepted(t, auditor, '/audit/charter', {text: 'อำนาจหน้าที่', version: '0'})
+  const second = await postAndAssertAccepted(t, auditor, '/audit/charter', {text: 'อำนาจหน้าที่', version: '0'})
   await discarded(t, auditor, second, '/audit/charter')
   for (const gone of [next, second]) t.is((await auditor.client.get(gone)).status, 404)
   for (const stays of [longTerm, charter]) t.is((await readPageJson(auditor, stays)).badge.label, 'อนุมัติแล้ว')
@@ -154,7 +154,7 @@ test('only users who may edit a draft can discard it, and a double submission di
 
 test('the text of a draft charter can be edited', async (t) => {
   const {auditor} = await setUpAuditPlanning(t)
-  const charter = await postAccepted(t, auditor, '/audit/charter', {text: 'วัตถุประสงค์'})
-  await postAccepted(t, auditor, charter, {text: 'ข้อ 1 สายการรายงาน', version: '1'})
+  const charter = await postAndAssertAccepted(t, auditor, '/audit/charter', {text: 'วัตถุประสงค์'})
+  await postAndAssertAccepted(t, auditor, charter, {text: 'ข้อ 1 สายการรายงาน', version: '1'})
   t.regex((await auditor.client.get(`${charter}/print`)).text, /สายการรายงาน/)
 })

@@ -1,6 +1,6 @@
 import test from 'ava'
 import {readActionsSignedOnPaper} from '../../../support/audit/audit-paper.ts'
-import {postAccepted} from '../../../support/audit/audit-plans.ts'
+import {postAndAssertAccepted} from '../../../support/audit/audit-plans.ts'
 import {confirmAsSecondPerson} from '../../../support/personnel/comparison.ts'
 import {readOpenAlertTexts} from '../../../support/services/alerts.ts'
 import {setUpFourAccountOffice} from '../../../support/services/four-accounts.ts'
@@ -27,7 +27,7 @@ test('withdrawing the approval of a plan amendment alerts the oversight officers
   const {auditor, hr, governor} = office
   const plan = await draftPlan(t, office)
   await submitAcceptedWithScan(t, auditor, `${plan}/from-paper`, {doneOn: '25/9/2569', signer: governor.name})
-  await postAccepted(t, auditor, `${plan}/editions`, {reason})
+  await postAndAssertAccepted(t, auditor, `${plan}/editions`, {reason})
   await confirmAsSecondPerson(
     hr.client,
     await submitAcceptedWithScan(t, auditor, `${plan}/from-paper`, {doneOn: today, signer: governor.name}),

@@ -4,7 +4,7 @@ import {engagements} from '#modules/audit/fieldwork/engagement/engagement.store.
 import type {EngagementTable} from '#modules/audit/fieldwork/engagement/tables.ts'
 import {annualReports} from '#modules/audit/follow-up/annual-report/annual-report.store.ts'
 import {runComplianceCheck} from '#modules/compliance'
-import {idFromPath, postAccepted, readPageJson} from '../../../support/audit/audit-plans.ts'
+import {idFromPath, postAndAssertAccepted, readPageJson} from '../../../support/audit/audit-plans.ts'
 import {setUpOpenedEngagement} from '../../../support/audit/engagements.ts'
 import {setUpAuditInFieldwork, writeFixture} from '../../../support/audit/findings.ts'
 import {evaluateRuleOnDays, readStoredRuleResult} from '../../../support/compliance/rule-outcome.ts'
@@ -20,10 +20,10 @@ for (const [kind, name] of Object.entries({
     const rule = `comptroller-general/${name}`
     const {deps, chief, address} = await setUpAuditInFieldwork(t)
     t.like(await readStoredRuleResult(deps, chief.client, rule), {outcome: 'not-applicable'})
-    const list = await postAccepted(t, chief, `${address}/referrals/new`, {...noted, kind})
+    const list = await postAndAssertAccepted(t, chief, `${address}/referrals/new`, {...noted, kind})
     const [{edit}] = (await readPageJson(chief, list)).items
     t.like(await readStoredRuleResult(deps, chief.client, rule), {outcome: 'breached', mend: edit})
-    await postAccepted(t, chief, edit, {...noted, kind, settledOn: '10/1/2570', version: '1'})
+    await postAndAssertAccepted(t, chief, edit, {...noted, kind, settledOn: '10/1/2570', version: '1'})
     t.is((await chief.client.post(edit, {...noted, version: '1'})).status, 409)
     t.like(await readStoredRuleResult(deps, chief.client, rule), {outcome: 'breached', mend: edit})
     t.deepEqual(await evaluateRuleOnDays(deps, rule, '2026-11-30', '2026-12-05', '2027-01-09', '2027-01-10'), [
@@ -37,15 +37,15 @@ for (const [kind, name] of Object.entries({
 test('an outside expert’s terms must be approved by the expert’s start date, and a mistaken entry can be withdrawn', async (t) => {
   const rule = 'comptroller-general/expert-terms-approved'
   const {deps, chief, address} = await setUpAuditInFieldwork(t)
-  const list = await postAccepted(t, chief, `${address}/referrals/new`, {
+  const list = await postAndAssertAccepted(t, chief, `${address}/referrals/new`, {
     ...noted,
     kind: 'expert',
     arisesOn: '1/2/2570',
   })
-  await postAccepted(t, chief, `${list}/new`, {...noted, kind: 'expert', settledOn: '2/12/2569'})
+  await postAndAssertAccepted(t, chief, `${list}/new`, {...noted, kind: 'expert', settledOn: '2/12/2569'})
   t.deepEqual(await evaluateRuleOnDays(deps, rule, '2027-01-15'), ['breached', 'due'])
   t.deepEqual(await htmlProblems((await chief.client.get(list)).text), [])
-  await postAccepted(t, chief, (await readPageJson(chief, list)).items[0].mistake, {reason: 'ผิดงาน'})
+  await postAndAssertAccepted(t, chief, (await readPageJson(chief, list)).items[0].mistake, {reason: 'ผิดงาน'})
   t.deepEqual(await evaluateRuleOnDays(deps, rule, '2027-02-01', '2027-02-02'), ['due', 'breached'])
 })
 

@@ -1,7 +1,7 @@
 import test from 'ava'
 import {
   planItemInput,
-  postAccepted,
+  postAndAssertAccepted,
   readPageJson,
   returnForRevisionInput,
   setUpAuditPlanning,
@@ -14,7 +14,7 @@ const universe = '/audit/universe'
 test('submitting a plan locks the audit universe and risk scores, and returning the plan unlocks them', async (t) => {
   const office = await setUpAuditPlanning(t)
   const {chief, auditor, governor, agency, plan, road, well, propose} = office
-  await postAccepted(t, auditor, `${plan}/items`, planItemInput(office))
+  await postAndAssertAccepted(t, auditor, `${plan}/items`, planItemInput(office))
   const paper = await propose()
   const page = await auditor.client.get(`${universe}?year=2571`)
   t.regex(page.text, /ตรึงขอบเขตงานและคะแนนความเสี่ยงไว้/)
@@ -31,28 +31,33 @@ test('submitting a plan locks the audit universe and risk scores, and returning 
   for (const {status} of await Promise.all(refused)) t.is(status, 409)
   const typed = await auditor.client.post(universe, auditableInput(agency, {name: 'เพิ่มทีหลัง'}))
   t.regex(typed.text, /value="เพิ่มทีหลัง"/)
-  await postAccepted(t, governor, `${paper}/signature`, returnForRevisionInput)
-  await postAccepted(t, auditor, universe, auditableInput(agency, {name: 'เพิ่มทีหลัง'}))
-  await postAccepted(t, chief, '/audit/risk/reopening/2571')
-  await postAccepted(t, auditor, `${road}/risk`, riskScoreInput('1'))
-  await postAccepted(t, auditor, `${well}/removal`)
+  await postAndAssertAccepted(t, governor, `${paper}/signature`, returnForRevisionInput)
+  await postAndAssertAccepted(t, auditor, universe, auditableInput(agency, {name: 'เพิ่มทีหลัง'}))
+  await postAndAssertAccepted(t, chief, '/audit/risk/reopening/2571')
+  await postAndAssertAccepted(t, auditor, `${road}/risk`, riskScoreInput('1'))
+  await postAndAssertAccepted(t, auditor, `${well}/removal`)
 })
 
 test('an auditable area that a plan refers to cannot be removed', async (t) => {
   const office = await setUpAuditPlanning(t)
   const {auditor, plan, road, well} = office
-  await postAccepted(t, auditor, `${plan}/items`, planItemInput(office, {auditableId: road.split('/').at(-1) ?? ''}))
+  await postAndAssertAccepted(
+    t,
+    auditor,
+    `${plan}/items`,
+    planItemInput(office, {auditableId: road.split('/').at(-1) ?? ''}),
+  )
   const refused = await auditor.client.post(`${road}/removal`)
   t.is(refused.status, 409)
   t.regex(refused.text, /อยู่ในแผนการตรวจสอบ จึงลบไม่ได้/)
   t.regex((await auditor.client.get(road)).text, /ตรวจสอบโครงการปรับปรุงถนน/, 'its page names the plan')
-  await postAccepted(t, auditor, `${well}/removal`)
+  await postAndAssertAccepted(t, auditor, `${well}/removal`)
 })
 
 test('the number of queries for the planning pages does not grow with the number of records', async (t) => {
   const office = await setUpAuditPlanning(t)
   const {deps, chief, auditor, unit, plan, road} = office
-  await postAccepted(t, auditor, `${plan}/items`, planItemInput(office))
+  await postAndAssertAccepted(t, auditor, `${plan}/items`, planItemInput(office))
   const queries = countQueries(deps)
   const pages = [`${universe}?year=2571`, '/audit/risk?year=2571', plan, road, '/audit?year=2571', `${plan}/items/new`]
   const costs = async () => {
@@ -70,6 +75,6 @@ test('the number of queries for the planning pages does not grow with the number
   const few = await costs()
   await insertManyAuditables(deps, unit, 290, high)
   for (let at = 0; at < 6; at += 1)
-    await postAccepted(t, auditor, `${plan}/items`, planItemInput(office, {what: `ตรวจ ${at}`}))
+    await postAndAssertAccepted(t, auditor, `${plan}/items`, planItemInput(office, {what: `ตรวจ ${at}`}))
   t.deepEqual(await costs(), few)
 })

@@ -9,7 +9,7 @@ import {riskAssessments} from '#modules/audit/planning/risk/risk-assessment.stor
 import {auditables} from '#modules/audit/planning/universe/auditable.store.ts'
 import {testDeps} from '../../../support/app.ts'
 import {insertManyAuditables} from '../../../support/audit/auditables.ts'
-import {person} from '../../../support/people.ts'
+import {createTestPerson} from '../../../support/people.ts'
 import {insertExampleUnits} from '../../../support/personnel/province.ts'
 
 const states = ['draft', 'proposed', 'approved', 'rejected', 'superseded'] as const
@@ -128,7 +128,7 @@ test('each list of planning records contains exactly the records that the user m
   for (const role of roles)
     for (const place of places) {
       const scope = role === 'administrator' ? null : id(place)
-      const {ability} = (await person(deps, {roles: [role], unitId: scope})).caller
+      const {ability} = (await createTestPerson(deps, {roles: [role], unitId: scope})).caller
       for (const {subject, action, ids} of listings) {
         const may = rows[subject].filter((row) => can(ability, action, subject, row))
         const where = `${role} over ${place}: ${action} ${subject}`

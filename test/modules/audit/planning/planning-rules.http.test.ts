@@ -3,13 +3,13 @@ import type {Deps} from '#core'
 import {fixedDateClock} from '#lib'
 import {runComplianceCheck} from '#modules/compliance'
 import {runJobs} from '#services/jobs'
-import {auditOffice, type Staff} from '../../../support/audit/audit-office.ts'
+import {type Staff, setUpAuditOffice} from '../../../support/audit/audit-office.ts'
 import {
   approveInput,
   extractFormErrors,
   idFromPath,
   planItemInput,
-  postAccepted,
+  postAndAssertAccepted,
   readPageJson,
   setUpAuditPlanning,
 } from '../../../support/audit/audit-plans.ts'
@@ -61,18 +61,18 @@ const isMet = async (t: ExecutionContext, who: Staff, page: string, word: RegExp
 }
 
 test('the rules require the charter to be approved, published, and reviewed in each fiscal year', async (t) => {
-  const {deps, chief, governor} = await auditOffice(t)
-  const charter = await postAccepted(t, chief, '/audit/charter', {text: 'ข้อ 1 วัตถุประสงค์'})
+  const {deps, chief, governor} = await setUpAuditOffice(t)
+  const charter = await postAndAssertAccepted(t, chief, '/audit/charter', {text: 'ข้อ 1 วัตถุประสงค์'})
   await runJobs(deps)
   await isBreached(t, chief, charter, /อนุมัติ.*เผยแพร่|ยังไม่ได้รับอนุมัติ|ยังไม่ได้เผยแพร่/, /กฎบัตร/)
   t.like(await told(chief, charter, /ทบทวน/), {outcome: 'due'})
-  const paper = await postAccepted(t, chief, `${charter}/proposal`, {route: 'governor', note: ''})
-  await postAccepted(t, governor, `${paper}/signature`, approveInput)
+  const paper = await postAndAssertAccepted(t, chief, `${charter}/proposal`, {route: 'governor', note: ''})
+  await postAndAssertAccepted(t, governor, `${paper}/signature`, approveInput)
   await runJobs(deps)
   await isBreached(t, chief, charter, /เผยแพร่/, /ยังไม่ได้เผยแพร่/)
   await isMet(t, chief, charter, /ทบทวน/)
   const publication = {publishedOn: '15 ม.ค. 2570', publishedLetter: 'ว 12', version: '3'}
-  await postAccepted(t, chief, `${charter}/publication`, publication)
+  await postAndAssertAccepted(t, chief, `${charter}/publication`, publication)
   await runJobs(deps)
   await isMet(t, chief, charter, /เผยแพร่/)
   await dawns(deps, '2028-09-30')
@@ -81,13 +81,13 @@ test('the rules require the charter to be approved, published, and reviewed in e
   await isBreached(t, chief, charter, /30 กันยายน พ.ศ. 2571/, /ยังไม่ได้ทบทวน/)
   const {version} = await deps.db.selectFrom('auditCharter').select('version').executeTakeFirstOrThrow()
   const review = {reviewedOn: '16 ม.ค. 2571', result: 'fit', note: '', version: String(version)}
-  await postAccepted(t, chief, `${charter}/review`, review)
+  await postAndAssertAccepted(t, chief, `${charter}/review`, review)
   await runJobs(deps)
   await isMet(t, chief, charter, /30 กันยายน พ.ศ. 2571/)
 })
 
 test('the audit unit reports to the governor, and confirms its independence each year', async (t) => {
-  const {deps, chief, unit, id} = await auditOffice(t)
+  const {deps, chief, unit, id} = await setUpAuditOffice(t)
   const page = '/audit/auditors'
   // The test changes the database directly, because the forms only let an audit unit report to the governor. Only older
   // data can contain an audit unit that reports to somebody else.
@@ -104,7 +104,7 @@ test('the audit unit reports to the governor, and confirms its independence each
   await place('จังหวัดมุกดาหาร')
   await isMet(t, chief, page, /รายงานตรง/)
   t.like(await told(chief, page, /ความเป็นอิสระ/), {outcome: 'due'})
-  await postAccepted(t, chief, `/audit/units/${unit}/confirmation`, {limits: ''})
+  await postAndAssertAccepted(t, chief, `/audit/units/${unit}/confirmation`, {limits: ''})
   await runJobs(deps)
   await isMet(t, chief, page, /ความเป็นอิสระ/)
   await dawns(deps, '2028-01-15')
@@ -114,27 +114,32 @@ test('the audit unit reports to the governor, and confirms its independence each
 })
 
 test('an auditor trains forty hours by the end of the fiscal year, and acknowledges the code of ethics', async (t) => {
-  const {deps, auditor} = await auditOffice(t, {today: '2027-09-30'})
+  const {deps, auditor} = await setUpAuditOffice(t, {today: '2027-09-30'})
   const self = `/audit/auditors/${auditor.caller.actor.officialId}`
   await runJobs(deps)
   t.like(await told(auditor, self, /อบรม/), {outcome: 'due'})
   t.regex((await told(auditor, self, /อบรม/)).said, /0 ชั่วโมง จากเป้าหมายของหน่วยงาน 40 ชั่วโมง ยังมีเวลาถึง 30 กันยายน/)
-  await postAccepted(t, auditor, `${self}/trainings`, {topic: 'มาตรฐาน', heldOn: '29 ก.ย. 2570', hours: '40'})
+  await postAndAssertAccepted(t, auditor, `${self}/trainings`, {topic: 'มาตรฐาน', heldOn: '29 ก.ย. 2570', hours: '40'})
   t.like(await told(auditor, self, /จรรยาบรรณ/), {outcome: 'due'})
-  await postAccepted(t, auditor, `${self}/acknowledgement`)
+  await postAndAssertAccepted(t, auditor, `${self}/acknowledgement`)
   await runJobs(deps)
   await isMet(t, auditor, self, /อบรม/)
   await isMet(t, auditor, self, /จรรยาบรรณ/)
 })
 
 test('an auditor’s committee seat or finance duty remains a breach after it has ended', async (t) => {
-  const {deps, chief, auditor} = await auditOffice(t)
+  const {deps, chief, auditor} = await setUpAuditOffice(t)
   const page = `/audit/auditors/${auditor.caller.actor.officialId}`
   for (const [kind, word, sentence] of [
     ['committee', /กรรมการ/, /เป็นกรรมการจำนวน 1 คณะ/],
     ['finance', /การเงิน/, /ควบคู่กับงานตรวจสอบภายใน/],
   ] as const) {
-    await postAccepted(t, chief, `${page}/duties`, {kind, what: 'หน้าที่', fromDay: '1 ต.ค. 2569', toDay: '14 ม.ค. 2570'})
+    await postAndAssertAccepted(t, chief, `${page}/duties`, {
+      kind,
+      what: 'หน้าที่',
+      fromDay: '1 ต.ค. 2569',
+      toDay: '14 ม.ค. 2570',
+    })
     await runJobs(deps)
     await isBreached(t, chief, page, word, sentence)
     await dawns(deps, '2027-01-14')
@@ -151,11 +156,11 @@ test('an annual plan’s approval is due on 30 September, and an approval one da
   const due = await told(chief, plan, /ต้องเสนอเพื่ออนุมัติภายใน/)
   t.is(due.outcome, 'due')
   t.regex(due.said, /ต้องเสนอเพื่ออนุมัติภายใน 30 กันยายน พ\.ศ\. 2570/)
-  await postAccepted(t, chief, `${plan}/items`, planItemInput(office))
+  await postAndAssertAccepted(t, chief, `${plan}/items`, planItemInput(office))
   await dawns(deps, '2027-10-01')
   await isBreached(t, chief, plan, /พ้นกำหนด/, /พ้นกำหนด 30 กันยายน พ\.ศ\. 2570/)
-  const paper = await postAccepted(t, chief, `${plan}/proposal`, {route: 'governor', note: ''})
-  await postAccepted(t, governor, `${paper}/signature`, approveInput)
+  const paper = await postAndAssertAccepted(t, chief, `${plan}/proposal`, {route: 'governor', note: ''})
+  await postAndAssertAccepted(t, governor, `${paper}/signature`, approveInput)
   await runJobs(deps)
   const late = await told(chief, plan, /ช้ากว่า/)
   t.like(late, {outcome: 'breached', mend: null}, 'no form changes the date of a signature on screen')
@@ -167,16 +172,16 @@ test('the rules require a plan to be based on a risk assessment from the last tw
   const {deps, chief, auditor, plan, road, well} = office
   await runJobs(deps)
   await isBreached(t, chief, plan, /ความเสี่ยงสูง/, /ความเสี่ยงสูงจำนวน 2 หน่วย/)
-  await postAccepted(t, auditor, `${plan}/items`, planItemInput(office, {auditableId: idFromPath(road)}))
-  await postAccepted(t, auditor, `${plan}/omissions/${idFromPath(well)}`, {reason: 'สตง. ตรวจในปีนี้'})
+  await postAndAssertAccepted(t, auditor, `${plan}/items`, planItemInput(office, {auditableId: idFromPath(road)}))
+  await postAndAssertAccepted(t, auditor, `${plan}/omissions/${idFromPath(well)}`, {reason: 'สตง. ตรวจในปีนี้'})
   await runJobs(deps)
   await isMet(t, chief, plan, /ความเสี่ยงสูง/)
-  await postAccepted(t, chief, '/audit/risk/reopening/2571')
+  await postAndAssertAccepted(t, chief, '/audit/risk/reopening/2571')
   await runJobs(deps)
   const open = await told(chief, plan, /ประเมินความเสี่ยง/)
   t.is(open.outcome, 'due')
   t.is((await chief.client.get(open.mend?.href ?? 'nowhere')).status, 200)
-  await postAccepted(t, chief, '/audit/risk/conclusion', {year: '2571', summary: 'อีกครั้ง'})
+  await postAndAssertAccepted(t, chief, '/audit/risk/conclusion', {year: '2571', summary: 'อีกครั้ง'})
   await runJobs(deps)
   t.not((await told(chief, plan, /ประเมินความเสี่ยง/)).outcome, 'breached')
 })
@@ -184,19 +189,19 @@ test('the rules require a plan to be based on a risk assessment from the last tw
 test('an annual plan is in breach until it cites the existing long-term plan', async (t) => {
   const office = await setUpAuditPlanning(t)
   const {deps, chief, governor, plan, agency} = office
-  const longTerm = await postAccepted(t, chief, '/audit/long-term-plans', {
+  const longTerm = await postAndAssertAccepted(t, chief, '/audit/long-term-plans', {
     fromYear: '2571',
     toYear: '2574',
     strategy: 'ตรวจให้ครบทุกหน่วย',
   })
   const part = {what: 'ถนน', agencyId: agency, kind: 'compliance', years: ['2571'], why: ''}
-  await postAccepted(t, chief, `${longTerm}/items`, part)
-  const paper = await postAccepted(t, chief, `${longTerm}/proposal`, {route: 'governor', note: ''})
-  await postAccepted(t, governor, `${paper}/signature`, approveInput)
+  await postAndAssertAccepted(t, chief, `${longTerm}/items`, part)
+  const paper = await postAndAssertAccepted(t, chief, `${longTerm}/proposal`, {route: 'governor', note: ''})
+  await postAndAssertAccepted(t, governor, `${paper}/signature`, approveInput)
   await runJobs(deps)
   await isBreached(t, chief, plan, /ระยะยาว/, /มีแผนการตรวจสอบระยะยาวแล้ว/)
   const longTermPlanId = idFromPath(longTerm)
-  await postAccepted(t, chief, `${plan}/foundation`, {...foundation, longTermPlanId})
+  await postAndAssertAccepted(t, chief, `${plan}/foundation`, {...foundation, longTermPlanId})
   await runJobs(deps)
   await isMet(t, chief, plan, /ระยะยาว/)
   const stranger = await chief.client.post(`${plan}/foundation`, {...foundation, longTermPlanId: 'x', version: '2'})
@@ -218,18 +223,18 @@ test('a plan approved before Mukda by someone without authority is in breach unt
   for (const field of ['earlierBy', 'earlierLetter']) t.regex(half.text, new RegExp(`href="#f-${field}"`))
   const ahead = {...foundation, earlierOn: '16 ม.ค. 2570', earlierBy: 'other', earlierLetter: 'ท 1'}
   t.regex(extractFormErrors((await chief.client.post(`${plan}/foundation`, ahead)).text), /ยังไม่ถึงวันที่ที่ระบุ/)
-  await postAccepted(t, chief, `${plan}/foundation`, {...ahead, earlierOn: '14 ม.ค. 2570'})
-  await postAccepted(t, chief, `${plan}/items`, planItemInput(office))
+  await postAndAssertAccepted(t, chief, `${plan}/foundation`, {...ahead, earlierOn: '14 ม.ค. 2570'})
+  await postAndAssertAccepted(t, chief, `${plan}/items`, planItemInput(office))
   const decide = async () => {
-    const paper = await postAccepted(t, chief, `${plan}/proposal`, {route: 'governor', note: ''})
-    await postAccepted(t, governor, `${paper}/signature`, approveInput)
+    const paper = await postAndAssertAccepted(t, chief, `${plan}/proposal`, {route: 'governor', note: ''})
+    await postAndAssertAccepted(t, governor, `${paper}/signature`, approveInput)
     await runJobs(deps)
   }
   await decide()
   t.regex((await chief.client.get(plan)).text, /14 มกราคม พ\.ศ\. 2570/)
   await isBreached(t, chief, plan, /ผู้มีอำนาจ|ไม่ได้อนุมัติโดย/, /ไม่ได้อนุมัติโดยผู้ว่าราชการจังหวัดหรือคณะกรรมการตรวจสอบ/)
-  await postAccepted(t, chief, `${plan}/editions`, {reason: 'เสนอผู้มีอำนาจ'})
-  await postAccepted(t, chief, `${plan}/foundation`, {...ahead, earlierOn: '1 ม.ค. 2569', version: '1'})
+  await postAndAssertAccepted(t, chief, `${plan}/editions`, {reason: 'เสนอผู้มีอำนาจ'})
+  await postAndAssertAccepted(t, chief, `${plan}/foundation`, {...ahead, earlierOn: '1 ม.ค. 2569', version: '1'})
   await decide()
   await isMet(t, chief, plan, /ผู้มีอำนาจ/)
   t.is(
@@ -243,14 +248,14 @@ test('entering a plan approval from long ago requires the user to confirm the da
   const {chief, plan} = await setUpAuditPlanning(t)
   const earlier = {...foundation, earlierBy: 'other', earlierLetter: 'ท 1', confirmed: 'none'}
   t.is((await chief.client.post(`${plan}/foundation`, {...earlier, earlierOn: '4 ม.ค. 2569'})).status, 409)
-  await postAccepted(t, chief, `${plan}/foundation`, {...earlier, earlierOn: '4 ม.ค. 2570'})
+  await postAndAssertAccepted(t, chief, `${plan}/foundation`, {...earlier, earlierOn: '4 ม.ค. 2570'})
   t.like((await readPageJson(chief, '/recorded-later')).items, [{href: plan, cells: {2: {text: '11'}}}])
 })
 
 test('a plan item whose agency was merged is flagged, and must be changed before the plan is submitted', async (t) => {
   const office = await setUpAuditPlanning(t)
   const {chief, auditor, plan, id, merge} = office
-  const address = await postAccepted(t, auditor, `${plan}/items`, planItemInput(office))
+  const address = await postAndAssertAccepted(t, auditor, `${plan}/items`, planItemInput(office))
   t.is(address, plan)
   await merge('สำนักงานคลังจังหวัดมุกดาหาร', 'สำนักงานจังหวัดมุกดาหาร')
   t.regex((await chief.client.get(plan)).text, /หน่วยงานนี้ยุบเลิกหรือยุบรวมแล้ว/)
@@ -264,14 +269,14 @@ test('a plan item whose agency was merged is flagged, and must be changed before
   t.is(again.status, 422)
   t.regex(extractFormErrors(again.text), /โปรดเลือกหน่วยงานที่รับโอนงาน/)
   const elsewhere = {...office, agency: id('สำนักงานจังหวัดมุกดาหาร')}
-  await postAccepted(t, auditor, edit, planItemInput(elsewhere, {version: '1'}))
-  await postAccepted(t, chief, `${plan}/proposal`, {route: 'governor', note: ''})
+  await postAndAssertAccepted(t, auditor, edit, planItemInput(elsewhere, {version: '1'}))
+  await postAndAssertAccepted(t, chief, `${plan}/proposal`, {route: 'governor', note: ''})
 })
 
 test('an auditable area whose agency was merged is flagged and can still be scored', async (t) => {
-  const {auditor, merge, id} = await auditOffice(t)
-  const road = await postAccepted(t, auditor, '/audit/universe', auditableInput(id('สำนักงานคลังจังหวัดมุกดาหาร')))
+  const {auditor, merge, id} = await setUpAuditOffice(t)
+  const road = await postAndAssertAccepted(t, auditor, '/audit/universe', auditableInput(id('สำนักงานคลังจังหวัดมุกดาหาร')))
   await merge('สำนักงานคลังจังหวัดมุกดาหาร', 'สำนักงานจังหวัดมุกดาหาร')
   t.regex((await auditor.client.get('/audit/universe?year=2571')).text, /หน่วยงานนี้ยุบเลิกหรือยุบรวมแล้ว/)
-  await postAccepted(t, auditor, `${road}/risk`, riskScoreInput('3'))
+  await postAndAssertAccepted(t, auditor, `${road}/risk`, riskScoreInput('3'))
 })

@@ -5,7 +5,7 @@ import {
   approveInput,
   idFromPath,
   planItemInput,
-  postAccepted,
+  postAndAssertAccepted,
   setUpAuditPlanning,
 } from '../../../support/audit/audit-plans.ts'
 import {auditableInput, riskScoreInput} from '../../../support/audit/auditables.ts'
@@ -17,29 +17,29 @@ const secret = 'ความลับ'
 test('auditees cannot learn of draft plans or risks through any page, list, history, count or export', async (t) => {
   const office = await setUpAuditPlanning(t)
   const {deps, chief, auditor, governor, staff, agency, id, plan, well} = office
-  const hidden = await postAccepted(
+  const hidden = await postAndAssertAccepted(
     t,
     auditor,
     '/audit/universe',
     auditableInput(agency, {name: `${secret}ของคลัง`, detail: secret}),
   )
-  await postAccepted(t, chief, '/audit/risk/reopening/2571')
-  await postAccepted(t, auditor, `${hidden}/risk`, riskScoreInput('3', {reason: secret, evidence: secret}))
-  await postAccepted(t, chief, '/audit/risk/conclusion', {year: '2571', summary: secret})
+  await postAndAssertAccepted(t, chief, '/audit/risk/reopening/2571')
+  await postAndAssertAccepted(t, auditor, `${hidden}/risk`, riskScoreInput('3', {reason: secret, evidence: secret}))
+  await postAndAssertAccepted(t, chief, '/audit/risk/conclusion', {year: '2571', summary: secret})
   const more = {what: 'ตรวจที่เปิดเผย', why: secret, auditableId: idFromPath(hidden)}
-  await postAccepted(t, auditor, `${plan}/items`, planItemInput(office, more))
-  await postAccepted(t, auditor, `${plan}/omissions/${idFromPath(well)}`, {reason: secret})
-  const charter = await postAccepted(t, chief, '/audit/charter', {text: secret})
-  const longTerm = await postAccepted(t, chief, '/audit/long-term-plans', {
+  await postAndAssertAccepted(t, auditor, `${plan}/items`, planItemInput(office, more))
+  await postAndAssertAccepted(t, auditor, `${plan}/omissions/${idFromPath(well)}`, {reason: secret})
+  const charter = await postAndAssertAccepted(t, chief, '/audit/charter', {text: secret})
+  const longTerm = await postAndAssertAccepted(t, chief, '/audit/long-term-plans', {
     fromYear: '2571',
     toYear: '2574',
     strategy: secret,
   })
-  const paper = await postAccepted(t, chief, `${plan}/proposal`, {route: 'governor', note: secret})
-  await postAccepted(t, governor, `${paper}/signature`, approveInput)
-  await postAccepted(t, chief, `${plan}/publication`, {publishedOn: '15 ม.ค. 2570', publishedLetter: 'ว 12'})
-  await postAccepted(t, chief, `${plan}/editions`, {reason: secret})
-  await postAccepted(t, auditor, `${plan}/items`, planItemInput(office, {what: `${secret}ฉบับร่าง`}))
+  const paper = await postAndAssertAccepted(t, chief, `${plan}/proposal`, {route: 'governor', note: secret})
+  await postAndAssertAccepted(t, governor, `${paper}/signature`, approveInput)
+  await postAndAssertAccepted(t, chief, `${plan}/publication`, {publishedOn: '15 ม.ค. 2570', publishedLetter: 'ว 12'})
+  await postAndAssertAccepted(t, chief, `${plan}/editions`, {reason: secret})
+  await postAndAssertAccepted(t, auditor, `${plan}/items`, planItemInput(office, {what: `${secret}ฉบับร่าง`}))
   await runComplianceCheck(deps, {full: true})
   await runJobs(deps)
   const strangers = [

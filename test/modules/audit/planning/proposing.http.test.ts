@@ -1,11 +1,11 @@
 import test from 'ava'
 import {runJobs} from '#services/jobs'
-import {auditOffice} from '../../../support/audit/audit-office.ts'
+import {setUpAuditOffice} from '../../../support/audit/audit-office.ts'
 import {
   extractFormErrors,
   idFromPath,
   planItemInput,
-  postAccepted,
+  postAndAssertAccepted,
   readPageJson,
   setUpAuditPlanning,
 } from '../../../support/audit/audit-plans.ts'
@@ -18,13 +18,13 @@ const way = {route: 'governor', note: ''}
 test('a plan item’s name and agency default to those of its auditable area', async (t) => {
   const office = await setUpAuditPlanning(t)
   const {auditor, plan, road, well} = office
-  await postAccepted(
+  await postAndAssertAccepted(
     t,
     auditor,
     `${plan}/items`,
     planItemInput(office, {auditableId: idFromPath(road), what: ' ', agencyId: ''}),
   )
-  await postAccepted(
+  await postAndAssertAccepted(
     t,
     auditor,
     `${plan}/items`,
@@ -47,17 +47,17 @@ test('a plan item whose agency differs from its auditable area’s is rejected, 
   t.regex(extractFormErrors(refused.text), new RegExp(`เรื่องที่เลือกเป็นของ${treasury}`))
   const both = await auditor.client.post(`${plan}/items`, planItemInput(office, {...elsewhere, personDays: ''}))
   for (const field of ['agencyId', 'personDays']) t.regex(both.text, new RegExp(`href="#f-${field}"`))
-  await postAccepted(t, auditor, `${plan}/items`, planItemInput(office, {auditableId: idFromPath(road)}))
+  await postAndAssertAccepted(t, auditor, `${plan}/items`, planItemInput(office, {auditableId: idFromPath(road)}))
   const [{edit}] = (await readPageJson(auditor, plan)).items
   t.is((await auditor.client.post(edit, planItemInput(office, {...elsewhere, version: '1'}))).status, 422)
   await office.merge(treasury, land)
-  await postAccepted(t, auditor, edit, planItemInput(office, {...elsewhere, version: '1'}))
+  await postAndAssertAccepted(t, auditor, edit, planItemInput(office, {...elsewhere, version: '1'}))
 })
 
 test('a long-term plan item takes its name and agency from its auditable area, and a different agency is rejected', async (t) => {
-  const {chief, id} = await auditOffice(t)
-  const road = await postAccepted(t, chief, '/audit/universe', auditableInput(id(treasury)))
-  const plan = await postAccepted(t, chief, '/audit/long-term-plans', {
+  const {chief, id} = await setUpAuditOffice(t)
+  const road = await postAndAssertAccepted(t, chief, '/audit/universe', auditableInput(id(treasury)))
+  const plan = await postAndAssertAccepted(t, chief, '/audit/long-term-plans', {
     fromYear: '2571',
     toYear: '2574',
     strategy: 'ครบ',
@@ -67,7 +67,7 @@ test('a long-term plan item takes its name and agency from its auditable area, a
   const refused = await chief.client.post(`${plan}/items`, {...part, agencyId: id(land)})
   t.regex(extractFormErrors(refused.text), new RegExp(`เรื่องที่เลือกเป็นของ${treasury}`))
   t.is((await chief.client.post(`${plan}/items`, {...part, auditableId: idFromPath(plan)})).status, 422)
-  await postAccepted(t, chief, `${plan}/items`, part)
+  await postAndAssertAccepted(t, chief, `${plan}/items`, part)
   t.like((await readPageJson(chief, plan)).matrix.rows, [{what: 'โครงการปรับปรุงถนน', agency: treasury}])
   t.is((await chief.client.post(`${road}/removal`, {})).status, 409, 'what a plan names stays')
 })
@@ -80,13 +80,13 @@ test('a plan’s submission page lists the warnings about the plan', async (t) =
     return (page.against?.items ?? []).map(({text}: {text: string}) => text).join('\n')
   }
   t.regex(await against(), /ยังไม่มีรายการตรวจสอบ/)
-  await postAccepted(
+  await postAndAssertAccepted(
     t,
     chief,
     `${plan}/items`,
     planItemInput(office, {auditableId: idFromPath(road), personDays: '700'}),
   )
-  await postAccepted(t, chief, '/audit/risk/reopening/2571')
+  await postAndAssertAccepted(t, chief, '/audit/risk/reopening/2571')
   await runJobs(deps)
   const html = (await chief.client.get(`${plan}/proposal`)).text
   t.true(html.includes((await readPageJson(chief, plan)).capacity.sentence), 'in the words of the plan’s page')
@@ -94,39 +94,44 @@ test('a plan’s submission page lists the warnings about the plan', async (t) =
   t.regex(await against(), /ความเสี่ยงสูง 1 เรื่อง/)
   t.regex(html, /law-breached/, 'with the results of its rules')
   const [{edit}] = (await readPageJson(chief, plan)).items
-  await postAccepted(t, chief, edit, planItemInput(office, {auditableId: idFromPath(road), version: '1'}))
-  await postAccepted(t, chief, `${plan}/omissions/${idFromPath(well)}`, {reason: 'สตง. ตรวจ'})
-  await postAccepted(t, chief, '/audit/risk/conclusion', {year: '2571', summary: 'ครบ'})
+  await postAndAssertAccepted(t, chief, edit, planItemInput(office, {auditableId: idFromPath(road), version: '1'}))
+  await postAndAssertAccepted(t, chief, `${plan}/omissions/${idFromPath(well)}`, {reason: 'สตง. ตรวจ'})
+  await postAndAssertAccepted(t, chief, '/audit/risk/conclusion', {year: '2571', summary: 'ครบ'})
   t.is(await against(), '')
-  await postAccepted(t, chief, road, {
+  await postAndAssertAccepted(t, chief, road, {
     ...auditableInput(id(land)),
     version: (await readPageJson(chief, `${road}/edit`)).form.version,
   })
   t.regex(await against(), /หน่วยรับตรวจของ .* ไม่ตรงกับที่บันทึกไว้/)
-  await postAccepted(t, chief, '/audit/universe', auditableInput(id(land), {name: 'เรื่องใหม่'}))
+  await postAndAssertAccepted(t, chief, '/audit/universe', auditableInput(id(land), {name: 'เรื่องใหม่'}))
   t.regex(await against(), /ยังไม่มีคะแนน 1 จาก 3 เรื่อง/)
-  await postAccepted(t, chief, `${plan}/proposal`, way)
+  await postAndAssertAccepted(t, chief, `${plan}/proposal`, way)
   t.is((await chief.client.get(`${plan}/proposal`)).status, 409, 'no form for what is no draft')
 })
 
 test('the submission pages of a charter and a long-term plan link to the previously returned request', async (t) => {
-  const {deps, chief, governor, id} = await auditOffice(t)
-  const charter = await postAccepted(t, chief, '/audit/charter', {text: 'ข้อ 1 วัตถุประสงค์'})
-  const plan = await postAccepted(t, chief, '/audit/long-term-plans', {
+  const {deps, chief, governor, id} = await setUpAuditOffice(t)
+  const charter = await postAndAssertAccepted(t, chief, '/audit/charter', {text: 'ข้อ 1 วัตถุประสงค์'})
+  const plan = await postAndAssertAccepted(t, chief, '/audit/long-term-plans', {
     fromYear: '2571',
     toYear: '2574',
     strategy: 'ครบ',
   })
-  await postAccepted(t, chief, `${plan}/items`, {
+  await postAndAssertAccepted(t, chief, `${plan}/items`, {
     what: 'ถนน',
     agencyId: id(treasury),
     kind: 'compliance',
     years: ['2571'],
   })
   for (const path of [charter, plan]) {
-    const paper = await postAccepted(t, chief, `${path}/proposal`, way)
+    const paper = await postAndAssertAccepted(t, chief, `${path}/proposal`, way)
     t.is((await chief.client.get(`${path}/proposal`)).status, 409)
-    await postAccepted(t, governor, `${paper}/signature`, {outcome: 'return', words: 'แก้', returnTo: '0', version: '1'})
+    await postAndAssertAccepted(t, governor, `${paper}/signature`, {
+      outcome: 'return',
+      words: 'แก้',
+      returnTo: '0',
+      version: '1',
+    })
     t.true((await chief.client.get(`${path}/proposal`)).text.includes(`href="${paper}"`), path)
   }
   await runJobs(deps)

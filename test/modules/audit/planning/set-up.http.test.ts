@@ -1,7 +1,7 @@
 import test from 'ava'
 import {writeWorkbook} from '#lib/sheets'
 import {setUpAuditUnitWithDraftPlan} from '../../../support/audit/audit-paper.ts'
-import {postAccepted, readPageJson} from '../../../support/audit/audit-plans.ts'
+import {postAndAssertAccepted, readPageJson} from '../../../support/audit/audit-plans.ts'
 import {workingPaperOffice} from '../../../support/audit/working-papers.ts'
 import {parseSheet} from '../../../support/formats/sheet.ts'
 import {setUpEmptyInstallation} from '../../../support/new-office.ts'
@@ -31,7 +31,7 @@ test('in a new office, audit forms link to their missing prerequisites before an
     'quality/assessors/new',
   ])
     await leads(`/audit/${page}`, '/personnel/units', outsider)
-  const plan = await postAccepted(t, {client}, '/audit/plans', {year: '2570'})
+  const plan = await postAndAssertAccepted(t, {client}, '/audit/plans', {year: '2570'})
   await leads(`${plan}/from-paper`, `${plan}/import`)
   for (const path of [`${plan}/items/new`, '/audit/schedule/leaves/new', '/audit/schedule/slots/new'])
     await leads(path, '/audit/auditors')
@@ -76,6 +76,6 @@ test('in a new office, an empty risk plan links the internal control secretary t
   const {provinceId} = await deps.db.selectFrom('unit').select('provinceId').executeTakeFirstOrThrow()
   const client = await as('control-secretary', provinceId)
   t.is((await client.get('/duties/control/reports/new')).status, 200)
-  const plan = await postAccepted(t, {client}, '/duties/control/plans/new', {fiscalYear: '2570'})
+  const plan = await postAndAssertAccepted(t, {client}, '/duties/control/plans/new', {fiscalYear: '2570'})
   t.true((await client.get(`${plan}/from-paper`)).text.includes(`href="${plan}/risks/new"`))
 })

@@ -5,7 +5,7 @@ import {anonymousActor, translator} from '#core'
 import {newId} from '#lib'
 import {addDays} from '#thai'
 import type {Staff} from '../../../support/audit/audit-office.ts'
-import {postAccepted, readPageJson} from '../../../support/audit/audit-plans.ts'
+import {postAndAssertAccepted, readPageJson} from '../../../support/audit/audit-plans.ts'
 import {insertTestWorkingPaper, writeFixture} from '../../../support/audit/findings.ts'
 import {findingResponseInput, setUpAuditedAgency} from '../../../support/audit/follow-up.ts'
 import {onceOf} from '../../../support/database.ts'
@@ -74,12 +74,12 @@ test('a review note is a task for the preparer, and once answered it is a task f
   })
   const notes = `${path}/papers/${paper}/notes`
   const both = async () => [(await listed(auditor, /A-1/)).length, (await listed(chief, /A-1/)).length]
-  await postAccepted(t, chief, notes, {note: 'ยอดไม่ตรง'})
+  await postAndAssertAccepted(t, chief, notes, {note: 'ยอดไม่ตรง'})
   t.deepEqual(await both(), [1, 0])
   const {id} = await deps.db.selectFrom('reviewNote').select('id').executeTakeFirstOrThrow()
-  await postAccepted(t, auditor, `${notes}/${id}/answer`, {answer: 'แก้แล้ว', version: '1'})
+  await postAndAssertAccepted(t, auditor, `${notes}/${id}/answer`, {answer: 'แก้แล้ว', version: '1'})
   t.deepEqual(await both(), [0, 1])
-  await postAccepted(t, chief, `${notes}/${id}/clearing`, {version: '2'})
+  await postAndAssertAccepted(t, chief, `${notes}/${id}/clearing`, {version: '2'})
   t.deepEqual(await both(), [0, 0])
 })
 
@@ -90,19 +90,19 @@ test('an auditee’s objection is a task for the team from the unit head’s con
   })
   const id = await issued()
   const came = (who: Staff) => listed(who, /ไม่มีใบสำคัญ/)
-  await postAccepted(
+  await postAndAssertAccepted(
     t,
     contact,
     `/audits/findings/${id}/response`,
     findingResponseInput({stance: 'disagree', reasons: 'มีใบสำคัญครบ'}),
   )
   t.deepEqual(await came(auditor), [])
-  await postAccepted(t, head, `/audits/findings/${id}/confirmation`, {version: '1'})
+  await postAndAssertAccepted(t, head, `/audits/findings/${id}/confirmation`, {version: '1'})
   t.regex((await came(auditor)).join(), /^today ตอบข้อโต้แย้ง/)
   t.deepEqual(await came(outside), [])
   const reply = `/audit/findings/${id}/reply`
   const input = await deps.db.selectFrom('findingResponse').select('id').executeTakeFirstOrThrow()
-  await postAccepted(t, auditor, reply, {
+  await postAndAssertAccepted(t, auditor, reply, {
     reply: 'ยืนยันตามเดิม',
     answer: input.id,
     version: await readFormVersion(auditor, reply),
@@ -112,7 +112,7 @@ test('an auditee’s objection is a task for the team from the unit head’s con
 
 test('a reply owed to an external body is a task for all auditors; a tort case is a task for its auditor and, when overdue, for the chief auditor', async (t) => {
   const {auditor, chief, agency} = await setUpAuditedAgency(t)
-  const finding = await postAccepted(
+  const finding = await postAndAssertAccepted(
     t,
     auditor,
     '/audit/findings/others',
@@ -120,7 +120,7 @@ test('a reply owed to an external body is a task for all auditors; a tort case i
   )
   const untaken = ['today ตอบหนังสือ: ถนน', 'overdue ติดตามความรับผิดทางละเมิด: ถนน']
   for (const who of [auditor, chief]) t.deepEqual(await listed(who, /ถนน/), untaken)
-  await postAccepted(t, chief, `${finding}/source-reply`, {letter: 'มห 1', sentOn: '15/1/2570', version: '1'})
+  await postAndAssertAccepted(t, chief, `${finding}/source-reply`, {letter: 'มห 1', sentOn: '15/1/2570', version: '1'})
   await submitTortStep(t, auditor, finding, 'reported', {onDay: '6/11/2569', amount: '100,000'})
   t.deepEqual(await listed(chief, /ถนน/), untaken.slice(1))
   await submitTortStep(t, auditor, finding, 'committee', {onDay: '14/1/2570'})

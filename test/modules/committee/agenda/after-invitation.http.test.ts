@@ -1,5 +1,9 @@
 import test, {type ExecutionContext} from 'ava'
-import {resolutionTaskInput, setUpMeetingWithResolution, treasury} from '../../../support/committee/assignments.ts'
+import {
+  resolutionTaskInput,
+  setUpMeetingWithResolution,
+  treasuryOfficeName,
+} from '../../../support/committee/assignments.ts'
 import {setUpMeetingWithManualClock} from '../../../support/committee/meeting-room.ts'
 import {agendaItemInput, committeeWithMembers, postAcceptedForm} from '../../../support/committee/meetings.ts'
 import {sampleFileBytes} from '../../../support/services/files.ts'
@@ -110,7 +114,7 @@ test('a member recused from a follow-up item can read the resolution, but cannot
 async function followedLetter(t: ExecutionContext) {
   const office = await setUpMeetingWithResolution(t, {}, 'good-governance')
   const {secretary, members, committeeId, treasuryId, plan, followUps} = office
-  const chosen = {fiscalYear: '2570', name: 'ถนนสายหลัก', agency: treasury}
+  const chosen = {fiscalYear: '2570', name: 'ถนนสายหลัก', agency: treasuryOfficeName}
   const project = await postAcceptedForm(t, secretary, `/committees/${committeeId}/oversight`, chosen)
   const letter = {addressee: 'agency', ownerUnitId: treasuryId, letter: 'มห 1/1', sentOn: '5/1/2570', text: 'ให้ติดป้าย'}
   await postAcceptedForm(t, secretary, `${project}/advice`, letter)

@@ -1,9 +1,9 @@
 import test from 'ava'
-import {type Member, meetingCalledForToday, postAcceptedForm} from '../../../support/committee/meetings.ts'
+import {type Member, postAcceptedForm, setUpMeetingForToday} from '../../../support/committee/meetings.ts'
 import {readPanelModel} from '../../../support/committee/member-acts.ts'
 
 test('private notes and open questions move with a deferred item and return if the meeting is reopened, except for recused members', async (t) => {
-  const {deps, secretary, committeeId, meeting, items, members} = await meetingCalledForToday(t)
+  const {deps, secretary, committeeId, meeting, items, members} = await setUpMeetingForToday(t)
   const [item = ''] = items
   const [, , {client: mali}, {client: piti}] = members as [Member, Member, Member, Member]
   const questions = async (path: string): Promise<{id: string; text: string}[]> =>

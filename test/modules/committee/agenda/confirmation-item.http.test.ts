@@ -1,10 +1,10 @@
 import test from 'ava'
-import {meetingCalledForToday, postAcceptedForm} from '../../../support/committee/meetings.ts'
+import {postAcceptedForm, setUpMeetingForToday} from '../../../support/committee/meetings.ts'
 
 const confirms = (number: number) => `รับรองรายงานการประชุม ครั้งที่ ${number}/2570`
 
 test('the agenda item for confirming minutes is kept up to date with the unconfirmed minutes, even if an urgent meeting is held after the agenda was sent', async (t) => {
-  const {secretary, members, committeeId, meeting} = await meetingCalledForToday(t, {items: []})
+  const {secretary, members, committeeId, meeting} = await setUpMeetingForToday(t, {items: []})
   const plan = (heldOn: string) =>
     postAcceptedForm(t, secretary, '/meetings', {committeeId, heldOn, startsAt: '13:30', place: 'ห้องเดิม'})
   const second = await plan('15/1/2570')
@@ -38,7 +38,7 @@ test('the agenda item for confirming minutes is kept up to date with the unconfi
 })
 
 test('the item that confirms the minutes links to them, once the member may read them', async (t) => {
-  const {secretary, members, committeeId, meeting} = await meetingCalledForToday(t, {items: []})
+  const {secretary, members, committeeId, meeting} = await setUpMeetingForToday(t, {items: []})
   await postAcceptedForm(t, secretary, `${meeting}/opening`)
   await postAcceptedForm(t, secretary, `${meeting}/ending`)
   await postAcceptedForm(t, secretary, `${meeting}/minutes`)

@@ -1,6 +1,6 @@
 import test from 'ava'
 import type {Client} from '../../../support/app.ts'
-import {agendaItemInput, meetingCalledForToday, postAcceptedForm} from '../../../support/committee/meetings.ts'
+import {agendaItemInput, postAcceptedForm, setUpMeetingForToday} from '../../../support/committee/meetings.ts'
 import {htmlProblems} from '../../../support/html.ts'
 
 /** The on-screen notice that lists the members who have not returned their numbered copy of a secret document. */
@@ -11,7 +11,7 @@ async function copiesOut(secretary: Client, meeting: string): Promise<{items: {t
 
 test('copies of secret documents are numbered, issued to members and due for return once the meeting is over', async (t) => {
   const items = [agendaItemInput({title: 'เรื่องลับ', secrecy: 'secret', parties: 'ปิติ ยินดี'}), agendaItemInput()]
-  const office = await meetingCalledForToday(t, {items})
+  const office = await setUpMeetingForToday(t, {items})
   const {secretary, members, meeting} = office
   const [secret = '', open = ''] = office.items
   const copies = `${secret}/copies`
@@ -54,7 +54,7 @@ test('copies of secret documents are numbered, issued to members and due for ret
 })
 
 test('numbered copies of a deferred item carry over with it to the next meeting', async (t) => {
-  const office = await meetingCalledForToday(t, {items: [agendaItemInput({title: 'เรื่องลับ', secrecy: 'secret'})]})
+  const office = await setUpMeetingForToday(t, {items: [agendaItemInput({title: 'เรื่องลับ', secrecy: 'secret'})]})
   const {secretary, members, meeting, committeeId} = office
   const [item = ''] = office.items
   const [chair, vice] = members.map(({id}) => id)

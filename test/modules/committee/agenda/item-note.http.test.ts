@@ -1,9 +1,9 @@
 import test from 'ava'
-import {agendaItemInput, meetingCalledForToday, postAcceptedForm} from '../../../support/committee/meetings.ts'
+import {agendaItemInput, postAcceptedForm, setUpMeetingForToday} from '../../../support/committee/meetings.ts'
 
 test('a member’s private note is hidden from everyone else, on pages and in the audit trail', async (t) => {
   const wording = 'ถามเรื่องงบประมาณก่อนลงมติ'
-  const {deps, secretary, members, items} = await meetingCalledForToday(t, {
+  const {deps, secretary, members, items} = await setUpMeetingForToday(t, {
     items: [agendaItemInput({parties: 'ปิติ ยินดี'})],
   })
   const [item = ''] = items

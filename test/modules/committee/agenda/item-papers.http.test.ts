@@ -5,10 +5,10 @@ import type {Client} from '../../../support/app.ts'
 import {
   agendaItemInput,
   committeeWithMembers,
-  meetingCalledForToday,
   postAcceptedForm,
+  setUpMeetingForToday,
 } from '../../../support/committee/meetings.ts'
-import {person} from '../../../support/people.ts'
+import {createTestPerson} from '../../../support/people.ts'
 import {buildNamedPdfUpload, isStoredPlain, readRecordTrail} from '../../../support/services/stored-files.ts'
 
 type Paper = {id: string; href: string; name: string; sealed: string | null; by: string}
@@ -43,7 +43,7 @@ async function wholeHistory(client: Client, item: string): Promise<string> {
 }
 
 test('attachments are encrypted when their item becomes secret, and the history no longer shows their names', async (t) => {
-  const {deps, secretary, members, meeting, items} = await meetingCalledForToday(t, {
+  const {deps, secretary, members, meeting, items} = await setUpMeetingForToday(t, {
     items: [agendaItemInput(), agendaItemInput()],
     there: 0,
   })
@@ -70,7 +70,7 @@ test('attachments are encrypted when their item becomes secret, and the history 
 })
 
 test('a withdrawn attachment’s name appears nowhere once its item is secret', async (t) => {
-  const {deps, secretary, meeting, items} = await meetingCalledForToday(t, {there: 0})
+  const {deps, secretary, meeting, items} = await setUpMeetingForToday(t, {there: 0})
   const [item = ''] = items
   const withdrawn = async (name: string) => {
     await attach(t, secretary, item, name)
@@ -85,7 +85,7 @@ test('a withdrawn attachment’s name appears nowhere once its item is secret', 
 })
 
 test('the record of who downloaded an attachment is visible to that member and the secretary, but not to other members', async (t) => {
-  const {secretary, members, items} = await meetingCalledForToday(t, {there: 0})
+  const {secretary, members, items} = await setUpMeetingForToday(t, {there: 0})
   const [item = ''] = items
   const [chair, , reader] = members
   if (!chair || !reader) return t.fail()
@@ -102,7 +102,7 @@ test('the record of who downloaded an attachment is visible to that member and t
 })
 
 test('a deferred item carries its attachments to the next meeting, and secret ones stay encrypted', async (t) => {
-  const {deps, committeeId, secretary, members, meeting, items} = await meetingCalledForToday(t, {
+  const {deps, committeeId, secretary, members, meeting, items} = await setUpMeetingForToday(t, {
     items: [agendaItemInput(), agendaItemInput({secrecy: 'secret', parties: 'ปิติ ยินดี'})],
   })
   const [open = '', secret = ''] = items
@@ -125,7 +125,7 @@ test('a deferred item carries its attachments to the next meeting, and secret on
 })
 
 test('a file attached after its item was deferred is also copied to the next meeting', async (t) => {
-  const {deps, committeeId, secretary, meeting, items} = await meetingCalledForToday(t)
+  const {deps, committeeId, secretary, meeting, items} = await setUpMeetingForToday(t)
   const [item = ''] = items
   const next = await postAcceptedForm(t, secretary, '/meetings', plan(committeeId, '15/2/2570'))
   await postAcceptedForm(t, secretary, `${meeting}/opening`)
@@ -150,7 +150,7 @@ test('an attachment withdrawn from a carried-over item does not return, and maki
     'สำนวนเก่า.pdf',
     'สำนวนใหม่.pdf',
   )
-  const other = secretary.as((await person(deps, {roles: ['committee-secretary'], unitId})).cookie)
+  const other = secretary.as((await createTestPerson(deps, {roles: ['committee-secretary'], unitId})).cookie)
   const second = await putOff(t, other, meeting, plan(committeeId, '20/2/2570'))
   const [carried = ''] = second.items
   await postAcceptedForm(t, other, `${carried}/papers/${(await papersOf(other, carried))[0]?.id}/removal`)
@@ -183,7 +183,7 @@ test('a corrupt attachment blocks neither carry-over nor encryption, and is repo
 
 async function offeredOrder(t: ExecutionContext, fields: Record<string, string>) {
   const {deps, unitId, committeeId, secretary} = await committeeWithMembers(t)
-  const hr = secretary.as((await person(deps, {roles: ['hr-head'], unitId})).cookie)
+  const hr = secretary.as((await createTestPerson(deps, {roles: ['hr-head'], unitId})).cookie)
   const head = {kind: 'relocate', subject: 'ย้ายข้าราชการ', effectiveOn: '1/4/2570'}
   const order = await postAcceptedForm(t, hr, '/personnel/orders', head)
   await hr.upload(`${order}/scans`, {}, buildNamedPdfUpload('บัญชีย้าย.pdf', 'file'))

@@ -3,7 +3,7 @@ import {
   resolutionTaskInput,
   setUpMeetingWithResolution,
   toTaskCorrectionPath,
-  treasury,
+  treasuryOfficeName,
 } from '../../../support/committee/assignments.ts'
 import {setUpMeetingWithManualClock} from '../../../support/committee/meeting-room.ts'
 import {agendaItemInput, postAcceptedForm} from '../../../support/committee/meetings.ts'
@@ -38,7 +38,7 @@ test('correcting a task’s deadline updates an unedited draft letter about the 
   const own = toTaskCorrectionPath((await head.getJson('/assignments')).json().items[0].href)
   await postAcceptedForm(t, secretary, own, {
     ...resolutionTaskInput,
-    who: treasury,
+    who: treasuryOfficeName,
     dueOn: '9/2/2570',
     reason: 'ขอเลื่อน',
     version: '2',

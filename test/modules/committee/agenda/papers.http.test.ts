@@ -2,12 +2,12 @@ import test from 'ava'
 import {buildMeetingHeading} from '#modules/committee/meeting/agenda.paper.ts'
 import {wordMediaType} from '#services/documents'
 import type {Client} from '../../../support/app.ts'
-import {agendaItemInput, meetingCalledForToday, postAcceptedForm} from '../../../support/committee/meetings.ts'
+import {agendaItemInput, postAcceptedForm, setUpMeetingForToday} from '../../../support/committee/meetings.ts'
 import {htmlProblems} from '../../../support/html.ts'
 import {quick} from '../../../support/marks.ts'
 
 test('the attendance sheet has a signature line for each invited member or their substitute', async (t) => {
-  const {secretary, members, meeting} = await meetingCalledForToday(t, {there: 0, kind: 'working-group', items: []})
+  const {secretary, members, meeting} = await setUpMeetingForToday(t, {there: 0, kind: 'working-group', items: []})
   const sheet = `${meeting}/attendance`
   const [chair, , third] = members
   await postAcceptedForm(t, secretary, `${meeting}/members/${third?.id}/reply`, {
@@ -23,7 +23,7 @@ test('the attendance sheet has a signature line for each invited member or their
 })
 
 test('the invitation letter is generated for the secretary, and shows its number once it is sent', async (t) => {
-  const {secretary, members, meeting} = await meetingCalledForToday(t, {there: 0, items: []})
+  const {secretary, members, meeting} = await setUpMeetingForToday(t, {there: 0, items: []})
   const letter = `${meeting}/invitation`
   const sheet = await secretary.get(letter)
   t.deepEqual(await htmlProblems(sheet.text), [])
@@ -45,7 +45,7 @@ test('a reader of an item can print its extract from the minutes, which states w
     agendaItemInput({title: 'เรื่องของนายปิติ', parties: 'ปิติ ยินดี', secrecy: 'secret'}),
     agendaItemInput({title: 'แนวทางการพัฒนา'}),
   ]
-  const {secretary, members, meeting, items: addresses} = await meetingCalledForToday(t, {items})
+  const {secretary, members, meeting, items: addresses} = await setUpMeetingForToday(t, {items})
   await postAcceptedForm(t, secretary, `${meeting}/opening`)
   for (const item of addresses) {
     await postAcceptedForm(t, secretary, `${item}/opening`)
@@ -78,7 +78,7 @@ test('a reader of an item can print its extract from the minutes, which states w
 })
 
 test('the file name of the minutes includes the meeting’s number', async (t) => {
-  const {secretary, meeting} = await meetingCalledForToday(t, {items: []})
+  const {secretary, meeting} = await setUpMeetingForToday(t, {items: []})
   await postAcceptedForm(t, secretary, `${meeting}/opening`)
   await postAcceptedForm(t, secretary, `${meeting}/ending`)
   await postAcceptedForm(t, secretary, `${meeting}/minutes`)

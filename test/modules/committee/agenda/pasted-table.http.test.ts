@@ -1,11 +1,11 @@
 import test from 'ava'
-import {agendaItemInput, meetingCalledForToday, postAcceptedForm} from '../../../support/committee/meetings.ts'
+import {agendaItemInput, postAcceptedForm, setUpMeetingForToday} from '../../../support/committee/meetings.ts'
 import {downloadBytes} from '../../../support/formats/pdf.ts'
 import {readWordXml} from '../../../support/formats/word.ts'
 
 test('a pasted table keeps its columns from the item to the minutes, and a recused member sees none of it', async (t) => {
   const table = 'อำเภอ\tงบลงทุน\tตรวจแล้ว\nดอนตาล\t1,250\t\uf0fc\n<b>หว้านใหญ่\t\t'
-  const {secretary, members, meeting, items} = await meetingCalledForToday(t, {
+  const {secretary, members, meeting, items} = await setUpMeetingForToday(t, {
     items: [agendaItemInput({background: table, proposal: table, parties: 'ปิติ ยินดี'})],
     there: 5,
   })

@@ -8,7 +8,12 @@ import {runJobs, scheduleJob} from '#services/jobs'
 import {serve} from '../../../support/app.ts'
 import {buildTestPdf, downloadPdfPages} from '../../../support/formats/pdf.ts'
 import {signedInClient} from '../../../support/people.ts'
-import {earlyFormats, longJobs, openReleasedDatabase, upgradeTestDatabase} from '../../../support/released.ts'
+import {
+  formatsBeforeMigration0145,
+  openReleasedDatabase,
+  slowProvinceWideJobNames,
+  upgradeTestDatabase,
+} from '../../../support/released.ts'
 import {buildNamedPdfUpload, isStoredPlain} from '../../../support/services/stored-files.ts'
 
 /** Stores a file unencrypted, as the released version did. */
@@ -83,7 +88,7 @@ test.serial(
       .executeTakeFirstOrThrow()
     await oldFile(db, 'Decision', paper.id, 'ปกปิด บันทึก.pdf')
 
-    const deps = await upgradeTestDatabase(db, longJobs)
+    const deps = await upgradeTestDatabase(db, slowProvinceWideJobNames)
     const namesOf = async (id: string) =>
       (await filesOfRecord(db, 'AgendaItem', id)).map((file) => readFileName(deps, file)).sort()
     t.false(await isStoredPlain(deps, 'ปกปิด'))
@@ -107,7 +112,7 @@ test.serial(
   },
 )
 
-for (const format of earlyFormats)
+for (const format of formatsBeforeMigration0145)
   test.serial(
     `after an upgrade from database format ${format}, items and enclosures are searchable and appear in the pack`,
     async (t) => {

@@ -1,9 +1,9 @@
 import test from 'ava'
-import {agendaItemInput, meetingCalledForToday, postAcceptedForm} from '../../../support/committee/meetings.ts'
+import {agendaItemInput, postAcceptedForm, setUpMeetingForToday} from '../../../support/committee/meetings.ts'
 
 test('a recused member sees that an item is withheld rather than absent, and nothing else about it', async (t) => {
   const title = 'ย้ายนายปิติไปต่างอำเภอ'
-  const office = await meetingCalledForToday(t, {items: [agendaItemInput({title, parties: 'ปิติ ยินดี'})]})
+  const office = await setUpMeetingForToday(t, {items: [agendaItemInput({title, parties: 'ปิติ ยินดี'})]})
   const {
     secretary,
     members,
@@ -38,7 +38,7 @@ test('a recused member sees that an item is withheld rather than absent, and not
 })
 
 test('items of a meeting cancelled before its notice are not shown to members as withheld', async (t) => {
-  const {secretary, members, committeeId} = await meetingCalledForToday(t, {items: []})
+  const {secretary, members, committeeId} = await setUpMeetingForToday(t, {items: []})
   const plan = {committeeId, heldOn: '26/2/2570', startsAt: '09:30', place: 'ที่เดิม'}
   const draft = await postAcceptedForm(t, secretary, '/meetings', plan)
   await postAcceptedForm(t, secretary, `${draft}/items`, agendaItemInput())

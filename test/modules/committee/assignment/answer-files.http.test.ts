@@ -5,7 +5,7 @@ import {
   resolutionTaskInput,
   setUpMeetingWithResolution,
   toTaskCorrectionPath,
-  treasury,
+  treasuryOfficeName,
 } from '../../../support/committee/assignments.ts'
 import {postAcceptedForm} from '../../../support/committee/meetings.ts'
 import {sampleFileBytes} from '../../../support/services/files.ts'
@@ -33,7 +33,7 @@ async function answered(t: ExecutionContext, more = {}) {
   await postAcceptedForm(t, secretary, `${next}/notice`, notice)
   const files = async (meeting = next) => filesOfRecord(deps.db, 'AgendaItem', (await followUps(meeting))[0]?.id ?? '')
   const names = async (meeting = next) =>
-    (await files(meeting)).map((file) => readFileName(deps, file).replace(treasury, 'คลัง'))
+    (await files(meeting)).map((file) => readFileName(deps, file).replace(treasuryOfficeName, 'คลัง'))
   return {...office, path, next, answer, files, names}
 }
 

@@ -4,11 +4,11 @@ import {
   resolutionTaskInput,
   setUpMeetingWithResolution,
   toTaskCorrectionPath,
-  treasury,
+  treasuryOfficeName,
 } from '../../../support/committee/assignments.ts'
 import {postAcceptedForm} from '../../../support/committee/meetings.ts'
 import {downloadPdfPages} from '../../../support/formats/pdf.ts'
-import {person} from '../../../support/people.ts'
+import {createTestPerson} from '../../../support/people.ts'
 import {insertTestOfficial} from '../../../support/personnel/officials.ts'
 import {sampleFileBytes} from '../../../support/services/files.ts'
 import {enableTestEmailNotifications, testEmailAddress} from '../../../support/services/notices.ts'
@@ -60,7 +60,7 @@ test('a unit’s task appears on the Today page of its head and contact, who can
 test('a task assigned to an unknown name reaches no one until the secretary assigns an owner', async (t) => {
   const {deps, secretary, nobody, give, treasuryId} = await setUpMeetingWithResolution(t)
   const officialId = await insertTestOfficial(deps, treasuryId, {title: 'นาย', firstName: 'ก้อง', surname: 'เกียรติไกร'})
-  const official = nobody.as((await person(deps, {officialId})).cookie)
+  const official = nobody.as((await createTestPerson(deps, {officialId})).cookie)
   const path = await give({who: 'หอการค้า'})
   t.is((await secretary.getJson('/resolutions/tasks')).json().items[0].giveOwner, toTaskCorrectionPath(path))
   t.is((await secretary.getJson(path)).json().reach.tone, 'attention')
@@ -115,7 +115,7 @@ test('a unit’s task from a secret agenda item is shown to the unit head but no
 test('a unit head who is a party to the item cannot see its task, and other heads see the task without the resolution', async (t) => {
   const {deps, secretary, nobody, head, give, item, treasuryId} = await setUpMeetingWithResolution(t)
   const officialId = await insertTestOfficial(deps, treasuryId, {firstName: 'ก้อง', surname: 'เกียรติไกร'})
-  const party = nobody.as((await person(deps, {officialId, roles: ['unit-head'], unitId: treasuryId})).cookie)
+  const party = nobody.as((await createTestPerson(deps, {officialId, roles: ['unit-head'], unitId: treasuryId})).cookie)
   const path = await give()
   t.is((await party.get(path)).status, 200)
   const {version} = await deps.db.selectFrom('agendaItem').select('version').executeTakeFirstOrThrow()
@@ -128,7 +128,7 @@ test('a unit head who is a party to the item cannot see its task, and other head
 
 test('a resolution recorded from paper is visible to the unit that it names, unless its minutes are secret', async (t) => {
   const {secretary, head, committeeId, members, plan, followUps} = await setUpMeetingWithResolution(t)
-  const resolution = {'title-1': 'พัสดุสูญหาย', 'text-1': 'ให้สอบข้อเท็จจริง', 'who-1': treasury}
+  const resolution = {'title-1': 'พัสดุสูญหาย', 'text-1': 'ให้สอบข้อเท็จจริง', 'who-1': treasuryOfficeName}
   const paper = {committeeId, number: '9', doneOn: '1/12/2569', signer: 'นายสมชาย ใจดี', ...resolution}
   const past = await postAcceptedForm(t, secretary, '/meetings/from-paper', paper)
   const [{href}] = (await head.getJson('/assignments')).json().items
@@ -171,7 +171,7 @@ test('an oversight letter reaches its addressee and the next agenda, and a wrong
   const project = await postAcceptedForm(t, secretary, `/committees/${committeeId}/oversight`, {
     fiscalYear: '2570',
     name: 'ถนนสายหลัก',
-    agency: treasury,
+    agency: treasuryOfficeName,
   })
   t.is((await secretary.getJson(`${project}/advice`)).json().form.fields.ownerUnitId.value, treasuryId)
   const letter = {addressee: 'agency', ownerUnitId: treasuryId, letter: 'มห 1/1', sentOn: '5/1/2570', text: 'ให้ติดป้าย'}
@@ -223,7 +223,7 @@ test('an oversight letter reaches its addressee and the next agenda, and a wrong
 
 test('the auditors’ list of late entries hides a secret meeting’s details, even after the meeting’s record is withdrawn', async (t) => {
   const {deps, nobody, secretary, committeeId, treasuryId} = await setUpMeetingWithResolution(t)
-  const auditor = nobody.as((await person(deps, {roles: ['auditor'], unitId: treasuryId})).cookie)
+  const auditor = nobody.as((await createTestPerson(deps, {roles: ['auditor'], unitId: treasuryId})).cookie)
   for (const [signer, secret] of [
     ['นายเปิด เผยได้', ''],
     ['นายปิด ไว้ก่อน', 'yes'],

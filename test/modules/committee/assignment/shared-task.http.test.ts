@@ -3,7 +3,7 @@ import {
   resolutionTaskInput,
   setUpMeetingWithResolution,
   toTaskCorrectionPath,
-  treasury,
+  treasuryOfficeName,
 } from '../../../support/committee/assignments.ts'
 import {postAcceptedForm} from '../../../support/committee/meetings.ts'
 import {uploadAndPreview} from '../../../support/services/sent-tables.ts'
@@ -37,7 +37,7 @@ test('each agency answers a shared task separately, and documents and lists show
   const [item3, ...more] = await followUps(await plan())
   const lines = item3?.background?.split('\n') ?? []
   t.deepEqual([lines.length, more], [5, []])
-  t.regex(lines.find((line) => line.includes(treasury)) ?? '', /^[^,]+แล้วเสร็จ.*พบสี่รายการ$/)
+  t.regex(lines.find((line) => line.includes(treasuryOfficeName)) ?? '', /^[^,]+แล้วเสร็จ.*พบสี่รายการ$/)
   t.true(lines[4]?.endsWith(`1 จาก ${(await rows()).length} งาน`))
 })
 
@@ -59,16 +59,19 @@ test('minutes list the owners instead of “all agencies” once one agency is r
   const {secretary, own, other, otherPath, minuted} = await forAll(t)
   await postAcceptedForm(t, secretary, toTaskCorrectionPath(own), {
     ...correction,
-    who: treasury,
+    who: treasuryOfficeName,
     reopen: 'yes',
     version: '2',
   })
   t.regex((await minuted()).join(), /^มอบหมาย ทุกส่วนราชการ:/)
-  t.is((await secretary.postJson(toTaskCorrectionPath(otherPath), {...correction, who: treasury})).status, 422)
+  t.is(
+    (await secretary.postJson(toTaskCorrectionPath(otherPath), {...correction, who: treasuryOfficeName})).status,
+    422,
+  )
   await postAcceptedForm(t, secretary, toTaskCorrectionPath(otherPath), {...correction, remove: 'yes'})
   const text = (await minuted()).join()
   t.deepEqual(
-    [who, other.who, treasury].map((name) => text.includes(name)),
+    [who, other.who, treasuryOfficeName].map((name) => text.includes(name)),
     [false, false, true],
   )
 })
@@ -82,14 +85,14 @@ test('task owners can be ticked or entered by name, and no owner gets a task twi
   t.deepEqual(await refused({who: '', what: ''}), ['what', 'who'])
   t.deepEqual(await refused({agencies: 'x', dueOn: '1/1/2570'}), ['agencies', 'dueOn'])
   await give({who: '', agencies: treasuryId})
-  await give({who: `${treasury}, หอการค้า และสภาเกษตรกร,`})
+  await give({who: `${treasuryOfficeName}, หอการค้า และสภาเกษตรกร,`})
   const path = `${toTaskCorrectionPath(await give({who: 'ABC Co., Ltd.'}))}/all`
   const shown = (await secretary.getJson(path)).json().form.fields.who.value
   await postAcceptedForm(t, secretary, path, {...correction, who: shown, agencies: treasuryId})
   const rows = await deps.db.selectFrom('resolutionTask').select('who').orderBy('id').execute()
   t.deepEqual(
     rows.map((row) => row.who),
-    [treasury, 'หอการค้า', 'สภาเกษตรกร', 'ABC Co., Ltd.'],
+    [treasuryOfficeName, 'หอการค้า', 'สภาเกษตรกร', 'ABC Co., Ltd.'],
   )
 })
 

@@ -5,7 +5,7 @@ import {committees, visibleCommittees} from '#modules/committee/committee/commit
 import {searchSeatCandidates} from '#modules/committee/committee/member-record.store.ts'
 import {testDeps} from '../../../support/app.ts'
 import {insertTestCommittee} from '../../../support/committee/committees.ts'
-import {person} from '../../../support/people.ts'
+import {createTestPerson} from '../../../support/people.ts'
 import {insertTestOfficial} from '../../../support/personnel/officials.ts'
 import {insertExampleUnits} from '../../../support/personnel/province.ts'
 
@@ -22,7 +22,7 @@ test('a list holds exactly the committees a role may open, for every role over e
   for (const role of roles)
     for (const place of places) {
       const scope = role === 'administrator' ? null : id(place)
-      const {ability} = (await person(deps, {roles: [role], unitId: scope})).caller
+      const {ability} = (await createTestPerson(deps, {roles: [role], unitId: scope})).caller
       const may = rows.filter((row) => can(ability, 'read', 'Committee', row)).map((row) => row.id)
       const listed = (await committees.all(deps.db, ability).execute()).map((row) => row.id)
       t.deepEqual(listed.sort(), [...may].sort(), `${role} over ${place}`)
@@ -40,7 +40,7 @@ test('a member sees only their own committee, and only users who may appoint mem
   const own = await insertTestCommittee(deps, unitId)
   await insertTestCommittee(deps, unitId)
   await insertTestOfficial(deps, unitId, {firstName: 'สมหญิง'})
-  const {accountId, caller} = await person(deps)
+  const {accountId, caller} = await createTestPerson(deps)
   const grant = {id: newId(), role: 'committee-member' as const, scopeKind: 'committee', scopeId: own}
   const actor = {...caller.actor, accountId, grants: [{...grant, from: '2027-01-01', to: null}]}
   const ability = await deps.abilityOf(actor)
@@ -49,8 +49,8 @@ test('a member sees only their own committee, and only users who may appoint mem
     [own],
   )
   t.deepEqual(await searchSeatCandidates(deps.db, ability, 'สมหญิง', 5), [])
-  const secretary = await person(deps, {roles: ['committee-secretary'], unitId})
+  const secretary = await createTestPerson(deps, {roles: ['committee-secretary'], unitId})
   t.is((await searchSeatCandidates(deps.db, secretary.caller.ability, 'สมหญิง', 5)).length, 1)
-  const elsewhere = await person(deps, {roles: ['committee-secretary'], unitId: id('สำนักงานคลังจังหวัดมุกดาหาร')})
+  const elsewhere = await createTestPerson(deps, {roles: ['committee-secretary'], unitId: id('สำนักงานคลังจังหวัดมุกดาหาร')})
   t.deepEqual(await searchSeatCandidates(deps.db, elsewhere.caller.ability, 'สมหญิง', 5), [])
 })

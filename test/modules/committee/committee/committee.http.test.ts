@@ -4,7 +4,7 @@ import {verifyTrail} from '#services/seals'
 import {type Client, serve, testDeps} from '../../../support/app.ts'
 import {insertTestCommittee, insertTestMember} from '../../../support/committee/committees.ts'
 import {htmlProblems} from '../../../support/html.ts'
-import {person} from '../../../support/people.ts'
+import {createTestPerson} from '../../../support/people.ts'
 import {insertTestOfficial} from '../../../support/personnel/officials.ts'
 import {insertExampleUnits} from '../../../support/personnel/province.ts'
 import {countQueries} from '../../../support/queries.ts'
@@ -15,7 +15,8 @@ async function office(t: ExecutionContext) {
   const {id} = await insertExampleUnits(deps)
   const unitId = id('สำนักงานจังหวัดมุกดาหาร')
   const client = await serve(t, deps)
-  const someone = (more: Parameters<typeof person>[1]) => person(deps, {unitId: id('จังหวัดมุกดาหาร'), ...more})
+  const someone = (more: Parameters<typeof createTestPerson>[1]) =>
+    createTestPerson(deps, {unitId: id('จังหวัดมุกดาหาร'), ...more})
   const secretary = client.as((await someone({roles: ['committee-secretary']})).cookie)
   return {deps, id, unitId, client, someone, secretary}
 }
@@ -50,7 +51,7 @@ test('a secretary establishes a committee and appoints an official, the governor
   await deps.db.updateTable('official').set({searchText: 'มาลัยใจดี นามเดิม'}).where('id', '=', renamed).execute()
   const former = await secretary.get(`${path}/members/new?way=official&capacity=elected&q=นามเดิม`)
   t.notRegex(former.text, /นายมาลัย/, 'whom he seats he knows by the name of today')
-  const official = await person(deps, {officialId})
+  const official = await createTestPerson(deps, {officialId})
   const own = client.as(official.cookie)
   t.is((await own.get(path)).status, 404)
   t.is((await name({way: 'official', capacity: 'elected', officialId, ministry: ''})).status, 303)

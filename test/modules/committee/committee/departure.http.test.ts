@@ -2,7 +2,7 @@ import test, {type ExecutionContext} from 'ava'
 import {Refusal} from '#lib'
 import {isLinkedFromToday, setUpMeetingWithResolution} from '../../../support/committee/assignments.ts'
 import {insertTestMember} from '../../../support/committee/committees.ts'
-import {clientForAccountId, person} from '../../../support/people.ts'
+import {clientForAccountId, createTestPerson} from '../../../support/people.ts'
 import {runJobsOrFail} from '../../../support/performance/appraisals.ts'
 import {buildTestResponsibilityHolder, setUpDepartures} from '../../../support/personnel/departures.ts'
 import {insertTestOfficial} from '../../../support/personnel/officials.ts'
@@ -11,7 +11,7 @@ async function officeWithLeaver(t: ExecutionContext, item: Record<string, string
   const office = await setUpMeetingWithResolution(t, item)
   const {deps, treasuryId, unitId, committeeId, secretary} = office
   const officialId = await insertTestOfficial(deps, treasuryId, {firstName: 'เกษม'})
-  const {accountId} = await person(deps, {officialId})
+  const {accountId} = await createTestPerson(deps, {officialId})
   const path = `/committees/${committeeId}`
   return {
     ...office,
@@ -19,7 +19,7 @@ async function officeWithLeaver(t: ExecutionContext, item: Record<string, string
     path,
     from: {officialId, accountId, name: 'นายเกษม ใจดี'},
     to: buildTestResponsibilityHolder(await insertTestOfficial(deps, treasuryId, {firstName: 'สืบ'}), 'นายสืบ ใจดี'),
-    keeper: (await person(deps, {roles: ['committee-secretary'], unitId})).accountId,
+    keeper: (await createTestPerson(deps, {roles: ['committee-secretary'], unitId})).accountId,
     seat: (capacity: string) =>
       insertTestMember(deps, committeeId, {capacity, officialId, name: 'นายเกษม ใจดี', toDay: null}),
     opens: async (href: string) => (await (await clientForAccountId(deps, office.nobody, accountId)).get(href)).status,

@@ -2,7 +2,7 @@ import test, {type ExecutionContext} from 'ava'
 import {serve, testDeps} from '../../../support/app.ts'
 import {insertTestCommittee} from '../../../support/committee/committees.ts'
 import {postAcceptedForm} from '../../../support/committee/meetings.ts'
-import {person} from '../../../support/people.ts'
+import {createTestPerson} from '../../../support/people.ts'
 import {insertTestOfficial} from '../../../support/personnel/officials.ts'
 import {insertExampleUnits} from '../../../support/personnel/province.ts'
 
@@ -10,7 +10,7 @@ async function office(t: ExecutionContext) {
   const deps = await testDeps(t)
   const {id} = await insertExampleUnits(deps)
   const unitId = id('สำนักงานจังหวัดมุกดาหาร')
-  const {cookie} = await person(deps, {roles: ['committee-secretary'], unitId: id('จังหวัดมุกดาหาร')})
+  const {cookie} = await createTestPerson(deps, {roles: ['committee-secretary'], unitId: id('จังหวัดมุกดาหาร')})
   const secretary = (await serve(t, deps)).as(cookie)
   const head = {positionType: 'อำนวยการ', positionLevel: 'สูง'} as const
   await insertTestOfficial(deps, unitId, {firstName: 'ปกครอง', positionTitle: 'ผู้ว่าราชการจังหวัด'})

@@ -1,7 +1,7 @@
 import test from 'ava'
 import {runJobs, scheduleJob} from '#services/jobs'
 import {committeeWithMembers} from '../../../support/committee/meetings.ts'
-import {person} from '../../../support/people.ts'
+import {createTestPerson} from '../../../support/people.ts'
 import {insertTestOfficial} from '../../../support/personnel/officials.ts'
 import {uploadAndPreview} from '../../../support/services/sent-tables.ts'
 
@@ -16,7 +16,7 @@ test('the member import matches names in the appointment order to officials, and
   await runJobs(deps)
   await insertTestOfficial(deps, unitId)
   const namesake = await insertTestOfficial(deps, unitId, {positionNumber: '9077'})
-  const {cookie} = await person(deps, {officialId: chair})
+  const {cookie} = await createTestPerson(deps, {officialId: chair})
   const path = `/committees/${committeeId}`
   const send = (...rows: string[]) => uploadAndPreview(secretary, `${path}/members/import`, [headings, ...rows])
   const preview = await send(

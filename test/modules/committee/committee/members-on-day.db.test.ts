@@ -8,7 +8,7 @@ import type {MandateFromOrderInput} from '#services/mandates/mandate-by-order.ts
 import {testDeps} from '../../../support/app.ts'
 import {insertTestCommittee, insertTestMember} from '../../../support/committee/committees.ts'
 import {consoleCaller} from '../../../support/console.ts'
-import {person} from '../../../support/people.ts'
+import {createTestPerson} from '../../../support/people.ts'
 import {insertTestOfficial} from '../../../support/personnel/officials.ts'
 import {positionInput} from '../../../support/personnel/positions.ts'
 import {insertExampleUnits} from '../../../support/personnel/province.ts'
@@ -76,11 +76,15 @@ test('the chair is listed first and the secretary last, and the secretary is not
 test('the governor’s committee seat belongs to the current governor; an acting governor is listed as substitute, or takes the seat if the post is vacant', async (t) => {
   const {deps, id, committee, on, acts} = await house(t)
   await insertTestMember(deps, committee, {capacity: 'chair', office: 'governor', name: 'ผู้ว่าราชการจังหวัด'})
-  const deputy = await person(deps, {name: 'นายรอง คนที่หนึ่ง'})
+  const deputy = await createTestPerson(deps, {name: 'นายรอง คนที่หนึ่ง'})
   await acts(deputy.accountId, {})
   t.like((await on('2027-01-09'))[0], {name: null, counted: false, standIn: null})
   t.like((await on('2027-01-10'))[0], {name: 'นายรอง คนที่หนึ่ง', counted: true, acting: true, accountId: deputy.accountId})
-  const governor = await person(deps, {roles: ['governor'], unitId: id('จังหวัดมุกดาหาร'), name: 'นายผู้ว่า เมืองมุก'})
+  const governor = await createTestPerson(deps, {
+    roles: ['governor'],
+    unitId: id('จังหวัดมุกดาหาร'),
+    name: 'นายผู้ว่า เมืองมุก',
+  })
   const [chair] = await on('2027-01-10')
   t.like(chair, {name: 'นายผู้ว่า เมืองมุก', acting: false, accountId: governor.accountId})
   t.is(chair?.standIn?.name, 'นายรอง คนที่หนึ่ง')
@@ -94,11 +98,11 @@ test('an ex officio seat resolves to the current post holder and their account',
   )
   await insertTestMember(deps, committee, {positionId, name: 'หัวหน้าสำนักงานจังหวัด'})
   t.like((await on('2027-01-15'))[0], {name: null, counted: false})
-  const deputy = await person(deps, {name: 'นายรักษาการ ในตำแหน่ง'})
+  const deputy = await createTestPerson(deps, {name: 'นายรักษาการ ในตำแหน่ง'})
   await acts(deputy.accountId, {kind: 'acting-in', office: 'head-of-office', unitId})
   t.like((await on('2027-01-15'))[0], {name: 'นายรักษาการ ในตำแหน่ง', acting: true})
   const officialId = await insertTestOfficial(deps, unitId, {positionNumber: '77', firstName: 'สมหญิง'})
-  const {accountId} = await person(deps, {officialId})
+  const {accountId} = await createTestPerson(deps, {officialId})
   t.like((await on('2027-01-15'))[0], {name: 'นายสมหญิง ใจดี', officialId, accountId, acting: false, counted: true})
 })
 

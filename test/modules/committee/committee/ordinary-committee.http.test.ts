@@ -5,13 +5,13 @@ import {
   postAcceptedForm,
   seatTestMember,
 } from '../../../support/committee/meetings.ts'
-import {person} from '../../../support/people.ts'
+import {createTestPerson} from '../../../support/people.ts'
 import {uploadAndPreview} from '../../../support/services/sent-tables.ts'
 
 test('in an ordinary committee the member-secretary signs and votes, and the vice-chair presides for a recused chair', async (t) => {
   const {deps, unitId, committeeId, nobody, members} = await committeeWithMembers(t, {kind: 'ordinary', members: 2})
   const name = 'นางสุดา จดไว'
-  const account = await person(deps, {roles: ['committee-secretary'], unitId, name})
+  const account = await createTestPerson(deps, {roles: ['committee-secretary'], unitId, name})
   const own = await seatTestMember(deps, nobody, {committeeId, unitId, name, capacity: 'member-secretary'}, account)
   await seatTestMember(deps, nobody, {committeeId, unitId, name: 'นายช่วย งานดี', capacity: 'secretary'})
   const {client} = own

@@ -1,6 +1,6 @@
 import test from 'ava'
 import {loadPresentOrExcusedMembers} from '#modules/committee/meeting/meeting-facts.store.ts'
-import {meetingCalledForToday, postAcceptedForm} from '../../../support/committee/meetings.ts'
+import {postAcceptedForm, setUpMeetingForToday} from '../../../support/committee/meetings.ts'
 import {isTextOnTodayPage, readPanelModel, setUpUpcomingMeeting} from '../../../support/committee/member-acts.ts'
 import {createCalendarLink, fetchCalendarFeed} from '../../../support/services/calendars.ts'
 import {setConfirmedEmail, startTestMailServer} from '../../../support/services/smtp.ts'
@@ -66,7 +66,7 @@ test('a member whose seat ends is emailed a cancellation, and a new invitation i
 })
 
 test('a postponement clears the attendance, and no arrival can be recorded before the new date', async (t) => {
-  const {deps, secretary, members, meeting} = await meetingCalledForToday(t, {there: 2})
+  const {deps, secretary, members, meeting} = await setUpMeetingForToday(t, {there: 2})
   const moved = {heldOn: '29/1/2570', startsAt: '13:30', place: 'ห้องเดิม', letter: 'ว 13', sentOn: '15/1/2570'}
   await postAcceptedForm(t, secretary, `${meeting}/postponement`, {...moved, reason: 'ประธานติดราชการ', version: '2'})
   t.deepEqual(await deps.db.selectFrom('attendance').select('id').execute(), [])

@@ -4,18 +4,18 @@ import {rescaleMeetingTime} from '#modules/committee/correction/correction.ts'
 import {
   agendaItemInput,
   extractErrorText,
-  meetingCalledForToday,
   postAcceptedForm,
+  setUpMeetingForToday,
 } from '../../../support/committee/meetings.ts'
 import {htmlProblems} from '../../../support/html.ts'
 import {quick} from '../../../support/marks.ts'
-import {person} from '../../../support/people.ts'
+import {createTestPerson} from '../../../support/people.ts'
 
 const text = (html: string) =>
   (/<main[\s\S]*<\/main>/.exec(html)?.[0] ?? '').replace(/<[^>]+>/g, ' ').replace(/\s+/g, ' ')
 
 test('a meeting’s record can be corrected with a reason, even after the minutes are sent, until they are confirmed', async (t) => {
-  const {deps, secretary, members, meeting, items} = await meetingCalledForToday(t, {
+  const {deps, secretary, members, meeting, items} = await setUpMeetingForToday(t, {
     there: 5,
     items: [agendaItemInput()],
   })
@@ -89,7 +89,7 @@ test('a meeting’s record can be corrected with a reason, even after the minute
   await postAcceptedForm(t, secretary, `${meeting}/minutes/confirmation`, confirmed)
   const sealed = await seal()
   t.truthy(sealed)
-  await person(deps, {roles: ['administrator']})
+  await createTestPerson(deps, {roles: ['administrator']})
   t.is(await seal(), sealed, 'confirmed minutes keep their seal while the trail grows')
   for (const path of [record, correction]) t.is((await secretary.get(path)).status, 409, path)
   t.is((await secretary.post(record, {...real, came})).status, 409)

@@ -1,9 +1,9 @@
 import test from 'ava'
-import {meetingCalledForToday, postAcceptedForm} from '../../../support/committee/meetings.ts'
+import {postAcceptedForm, setUpMeetingForToday} from '../../../support/committee/meetings.ts'
 import {submitWithOverrides} from '../../../support/salary/salary.ts'
 
 test('correcting the venue after the invitation asks members who had replied to reply again', async (t) => {
-  const {secretary, members, meeting} = await meetingCalledForToday(t, {members: 2, there: 0, items: []})
+  const {secretary, members, meeting} = await setUpMeetingForToday(t, {members: 2, there: 0, items: []})
   const {client, id} = members[1]!
   await postAcceptedForm(t, client, `${meeting}/members/${id}/reply`, {answer: 'attends'})
   t.notRegex((await client.get('/')).text, /#reply/)
@@ -23,7 +23,7 @@ test('correcting the venue after the invitation asks members who had replied to 
 })
 
 test('correcting a notice’s number and date does not require members to reply again', async (t) => {
-  const {secretary, members, meeting} = await meetingCalledForToday(t, {members: 2, there: 0, items: []})
+  const {secretary, members, meeting} = await setUpMeetingForToday(t, {members: 2, there: 0, items: []})
   const {client, id} = members[1]!
   await postAcceptedForm(t, client, `${meeting}/members/${id}/reply`, {answer: 'attends'})
   const correct = (typed: Record<string, string>) =>

@@ -3,8 +3,8 @@ import type {Client} from '../../../support/app.ts'
 import {
   agendaItemInput,
   committeeWithMembers,
-  meetingCalledForToday,
   postAcceptedForm,
+  setUpMeetingForToday,
 } from '../../../support/committee/meetings.ts'
 import {postWithCurrentVersion} from '../../../support/performance/appraisals.ts'
 import {sampleFileBytes} from '../../../support/services/files.ts'
@@ -13,7 +13,7 @@ const reason = 'บันทึกผิด'
 const page = async (client: Client, path: string) => (await client.getJson(path)).json()
 
 test('withdrawing a mistaken appointment removes access and leaves no vacancy, and the member stays recused if reappointed', async (t) => {
-  const office = await meetingCalledForToday(t, {items: [agendaItemInput({parties: 'ปิติ ยินดี'})], there: 1})
+  const office = await setUpMeetingForToday(t, {items: [agendaItemInput({parties: 'ปิติ ยินดี'})], there: 1})
   const {deps, secretary, members, committeeId, meeting, items} = office
   const path = `/committees/${committeeId}`
   const wrong = members[3]!
@@ -75,7 +75,7 @@ test('a mistaken successor, end of seat and committee closure can each be undone
 })
 
 test('the register entry of a secret copy can be corrected or removed, even after the meeting', async (t) => {
-  const {secretary, members, meeting, items} = await meetingCalledForToday(t, {
+  const {secretary, members, meeting, items} = await setUpMeetingForToday(t, {
     items: [agendaItemInput({secrecy: 'secret'})],
   })
   const copies = async () => (await page(secretary, items[0]!)).copies.rows
@@ -93,7 +93,7 @@ test('the register entry of a secret copy can be corrected or removed, even afte
 })
 
 test('a decided item and a comment on it can be corrected until the minutes are confirmed', async (t) => {
-  const {deps, secretary, members, meeting, items} = await meetingCalledForToday(t, {
+  const {deps, secretary, members, meeting, items} = await setUpMeetingForToday(t, {
     items: [agendaItemInput({parties: 'ปิติ ยินดี'})],
   })
   const item = items[0]!
@@ -161,7 +161,7 @@ test('a site visit and a letter that were recorded on the wrong project can be r
 })
 
 test('a vote recorded after its meeting has the meeting’s date, and is listed as recorded later', async (t) => {
-  const {deps, secretary, meeting, items} = await meetingCalledForToday(t)
+  const {deps, secretary, meeting, items} = await setUpMeetingForToday(t)
   await deps.db.updateTable('meeting').set({heldOn: '2027-01-12'}).execute()
   for (const path of [meeting, items[0]]) await postAcceptedForm(t, secretary, `${path}/opening`)
   await postAcceptedForm(t, secretary, `${items[0]}/resolution`, {way: 'assent', text: 'ให้สำรวจ'})

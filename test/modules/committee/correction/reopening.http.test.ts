@@ -2,15 +2,15 @@ import test, {type ExecutionContext} from 'ava'
 import {
   agendaItemInput,
   extractErrorText,
-  meetingCalledForToday,
   postAcceptedForm,
+  setUpMeetingForToday,
 } from '../../../support/committee/meetings.ts'
 import {postWithCurrentVersion} from '../../../support/performance/appraisals.ts'
 
 const reason = 'กดผิด'
 
-async function office(t: ExecutionContext, options: Parameters<typeof meetingCalledForToday>[1] = {}) {
-  const made = await meetingCalledForToday(t, options)
+async function office(t: ExecutionContext, options: Parameters<typeof setUpMeetingForToday>[1] = {}) {
+  const made = await setUpMeetingForToday(t, options)
   const {deps, secretary, committeeId, members} = made
   const post = (path: string, fields = {}) => postAcceptedForm(t, secretary, path, fields)
   const rowOf = (path: string) =>

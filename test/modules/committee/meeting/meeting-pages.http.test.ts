@@ -1,6 +1,6 @@
 import test from 'ava'
 import {wordMediaType} from '#services/documents'
-import {agendaItemInput, meetingCalledForToday, postAcceptedForm} from '../../../support/committee/meetings.ts'
+import {agendaItemInput, postAcceptedForm, setUpMeetingForToday} from '../../../support/committee/meetings.ts'
 import {htmlProblems} from '../../../support/html.ts'
 import {countQueries} from '../../../support/queries.ts'
 
@@ -12,7 +12,7 @@ test('every page and form of a meeting is valid HTML in both languages, before, 
     secretary,
     members,
     items: [first = '', second = ''],
-  } = await meetingCalledForToday(t, {items})
+  } = await setUpMeetingForToday(t, {items})
   const member = members[0]?.client ?? secretary
   const draft = await postAcceptedForm(t, secretary, '/meetings', {
     committeeId,
@@ -61,7 +61,7 @@ test('every page and form of a meeting is valid HTML in both languages, before, 
 })
 
 test('the meeting, room and live pages run as many queries for a long agenda as for a short one', async (t) => {
-  const {deps, meeting, secretary, members} = await meetingCalledForToday(t, {
+  const {deps, meeting, secretary, members} = await setUpMeetingForToday(t, {
     items: [agendaItemInput(), agendaItemInput()],
   })
   const queries = countQueries(deps)
@@ -86,7 +86,7 @@ test('the meeting, room and live pages run as many queries for a long agenda as 
 })
 
 test('the meeting list marks today’s meeting and shows the days remaining until a later one', async (t) => {
-  const {committeeId, secretary} = await meetingCalledForToday(t, {items: []})
+  const {committeeId, secretary} = await setUpMeetingForToday(t, {items: []})
   const plan = {committeeId, heldOn: '18/1/2570', startsAt: '09:30', place: 'ที่เดิม'}
   await postAcceptedForm(t, secretary, '/meetings', plan)
   const {coming} = (await secretary.getJson('/meetings')).json()

@@ -3,8 +3,8 @@ import {
   agendaItemInput,
   committeeWithMembers,
   extractErrorText,
-  meetingCalledForToday,
   postAcceptedForm,
+  setUpMeetingForToday,
 } from '../../../support/committee/meetings.ts'
 
 const planned = {startsAt: '09.30', place: 'ห้องประชุมแก้วมุกดา', number: ''}
@@ -140,7 +140,7 @@ test('postponing a meeting after the invitation issues a new notice, keeps the a
 })
 
 test('postponing a meeting to a mistyped year asks for confirmation', async (t) => {
-  const {secretary, meeting} = await meetingCalledForToday(t, {there: 0})
+  const {secretary, meeting} = await setUpMeetingForToday(t, {there: 0})
   const {form} = (await secretary.getJson(`${meeting}/postponement`)).json()
   const fields = {startsAt: '09:30', place: 'ห้องประชุม', reason: 'น้ำท่วม', sentOn: '15/1/2570', letter: 'มห 0017/ว 13'}
   const sent = {...fields, heldOn: '25/1/2571', version: String(form.version), confirmed: 'none'}

@@ -1,10 +1,10 @@
 import test from 'ava'
 import {meetingRuleSubject} from '#modules/committee/meeting/meeting.rule-subject.ts'
 import {runComplianceCheck} from '#modules/compliance'
-import {meetingCalledForToday, postAcceptedForm} from '../../../support/committee/meetings.ts'
+import {postAcceptedForm, setUpMeetingForToday} from '../../../support/committee/meetings.ts'
 
 test('minutes are due at the next meeting, so they are not overdue when their own meeting ends', async (t) => {
-  const {deps, committeeId, meeting, secretary} = await meetingCalledForToday(t, {there: 5})
+  const {deps, committeeId, meeting, secretary} = await setUpMeetingForToday(t, {there: 5})
   await postAcceptedForm(t, secretary, `${meeting}/opening`)
   await postAcceptedForm(t, secretary, `${meeting}/ending`)
   const id = meeting.split('/').at(-1) ?? ''

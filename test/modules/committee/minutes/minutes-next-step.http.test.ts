@@ -1,9 +1,9 @@
 import test from 'ava'
 import {approveMinutesWithCorrections} from '../../../support/committee/meeting-room.ts'
-import {meetingCalledForToday, postAcceptedForm} from '../../../support/committee/meetings.ts'
+import {postAcceptedForm, setUpMeetingForToday} from '../../../support/committee/meetings.ts'
 
 test('after minutes are sent to the members, their page explains what to do next until a later meeting can confirm them', async (t) => {
-  const {secretary, members, meeting, committeeId} = await meetingCalledForToday(t, {items: []})
+  const {secretary, members, meeting, committeeId} = await setUpMeetingForToday(t, {items: []})
   const minutes = `${meeting}/minutes`
   await postAcceptedForm(t, secretary, `${meeting}/opening`)
   await postAcceptedForm(t, secretary, `${meeting}/ending`)

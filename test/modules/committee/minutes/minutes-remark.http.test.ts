@@ -1,9 +1,9 @@
 import test from 'ava'
-import {agendaItemInput, meetingCalledForToday, postAcceptedForm} from '../../../support/committee/meetings.ts'
+import {agendaItemInput, postAcceptedForm, setUpMeetingForToday} from '../../../support/committee/meetings.ts'
 import {disablePermissionReplay} from '../../../support/replay.ts'
 
 test('a comment on minutes stays on the secretary’s Today page until it is answered', async (t) => {
-  const {secretary, members, meeting} = await meetingCalledForToday(t, {items: []})
+  const {secretary, members, meeting} = await setUpMeetingForToday(t, {items: []})
   const [chair, vice] = members
   if (!chair || !vice) return t.fail()
   const minutes = `${meeting}/minutes`
@@ -24,7 +24,7 @@ test('a comment on minutes stays on the secretary’s Today page until it is ans
 })
 
 test('a secretary who is a party to an item gets no task for a comment on it and cannot answer the comment', async (t) => {
-  const {deps, secretary, members, meeting} = await meetingCalledForToday(t, {items: []})
+  const {deps, secretary, members, meeting} = await setUpMeetingForToday(t, {items: []})
   disablePermissionReplay(deps)
   const [chair] = members
   if (!chair) return t.fail()

@@ -3,15 +3,15 @@ import {findNonStandardTerms} from '#modules/committee/minutes/minutes.ts'
 import {
   agendaItemInput,
   extractErrorText,
-  meetingCalledForToday,
   postAcceptedForm,
+  setUpMeetingForToday,
 } from '../../../support/committee/meetings.ts'
 import {quick} from '../../../support/marks.ts'
 
 /** A meeting that has decided two items; one of its members was recused from the first. */
-async function ended(t: Parameters<typeof meetingCalledForToday>[0]) {
+async function ended(t: Parameters<typeof setUpMeetingForToday>[0]) {
   const items = [agendaItemInput({title: 'เรื่องของนายปิติ', parties: 'ปิติ ยินดี'}), agendaItemInput({title: 'แนวทางการพัฒนา'})]
-  const office = await meetingCalledForToday(t, {items, there: 5})
+  const office = await setUpMeetingForToday(t, {items, there: 5})
   const {secretary, meeting} = office
   await postAcceptedForm(t, secretary, `${meeting}/opening`)
   for (const item of office.items) {
@@ -109,8 +109,8 @@ quick(test)(
  * @returns the paths of that meeting and of its item for confirming the minutes
  */
 async function nextMeeting(
-  t: Parameters<typeof meetingCalledForToday>[0],
-  office: Awaited<ReturnType<typeof meetingCalledForToday>>,
+  t: Parameters<typeof setUpMeetingForToday>[0],
+  office: Awaited<ReturnType<typeof setUpMeetingForToday>>,
 ) {
   const {secretary, members, committeeId} = office
   const plan = {committeeId, heldOn: '15/1/2570', startsAt: '13:30', place: 'ห้องเดิม'}
@@ -141,7 +141,7 @@ test('passing a resolution to confirm the previous minutes marks those minutes a
 })
 
 test('members’ comments on the minutes are answered at the confirming meeting, with a reason if the minutes are left unchanged', async (t) => {
-  const office = await meetingCalledForToday(t, {items: []})
+  const office = await setUpMeetingForToday(t, {items: []})
   const {secretary, members, meeting} = office
   const minutes = `${meeting}/minutes`
   await postAcceptedForm(t, secretary, `${meeting}/opening`)

@@ -4,7 +4,7 @@ import {setUpAuditedAgency} from '../../../support/audit/follow-up.ts'
 import {insertTestCommittee} from '../../../support/committee/committees.ts'
 import {committeeWithMembers, postAcceptedForm} from '../../../support/committee/meetings.ts'
 import {htmlProblems} from '../../../support/html.ts'
-import {person} from '../../../support/people.ts'
+import {createTestPerson} from '../../../support/people.ts'
 import {insertTestAgreement, insertTestIndicator} from '../../../support/performance/agreement-rows.ts'
 import {insertTestOfficial} from '../../../support/personnel/officials.ts'
 
@@ -95,7 +95,7 @@ test('a rejected agenda proposal shows the secretary’s reason, and the propose
 test('putting a draft order on an agenda recuses the members named in it, and the order’s page shows the resolution', async (t) => {
   const {deps, unitId, committeeId, secretary, members} = await committeeWithMembers(t)
   const officialId = await insertTestOfficial(deps, unitId, {title: 'นาย', firstName: 'ปิติ', surname: 'ยินดี'})
-  const hr = secretary.as((await person(deps, {roles: ['hr-head'], unitId})).cookie)
+  const hr = secretary.as((await createTestPerson(deps, {roles: ['hr-head'], unitId})).cookie)
   const head = {kind: 'salary', subject: 'เลื่อนเงินเดือน', effectiveOn: '1/4/2570', cites: '', delegationCited: 'yes'}
   const order = await postAcceptedForm(t, hr, '/personnel/orders', head)
   await postAcceptedForm(t, hr, `${order}/lines`, {officialId, toSalary: '30,000'})
@@ -148,7 +148,7 @@ test('putting a draft order on an agenda recuses the members named in it, and th
 
 test('HR can propose an office’s performance agreement to a committee, but never an individual’s', async (t) => {
   const {deps, unitId, committeeId, secretary} = await committeeWithMembers(t)
-  const hr = secretary.as((await person(deps, {roles: ['hr-head'], unitId})).cookie)
+  const hr = secretary.as((await createTestPerson(deps, {roles: ['hr-head'], unitId})).cookie)
   const agreement = await insertTestAgreement(deps, unitId, {state: 'draft'})
   await insertTestIndicator(deps, agreement, {number: 1})
   const officialId = await insertTestOfficial(deps, unitId)

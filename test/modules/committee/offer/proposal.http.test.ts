@@ -3,7 +3,7 @@ import type {Client} from '../../../support/app.ts'
 import {postAcceptedForm} from '../../../support/committee/meetings.ts'
 import {isTextOnTodayPage, setUpUpcomingMeeting} from '../../../support/committee/member-acts.ts'
 import {htmlProblems} from '../../../support/html.ts'
-import {person} from '../../../support/people.ts'
+import {createTestPerson} from '../../../support/people.ts'
 
 const news = 'ดูผลของเรื่องที่ท่านเสนอ'
 const idea = {title: 'แผนสืบทอดตำแหน่ง', proposal: 'ให้สำรวจตำแหน่งที่จะว่าง'}
@@ -16,7 +16,7 @@ test('a member who proposes an item is notified that it was added to the agenda,
   await postAcceptedForm(t, mali.client, path, {...idea, parties: piti.name})
   await postAcceptedForm(t, mali.client, path, {title: 'ดูงานต่างประเทศ'})
   t.deepEqual(await listed(piti.client, path), [])
-  const governor = secretary.as((await person(deps, {roles: ['governor'], unitId})).cookie)
+  const governor = secretary.as((await createTestPerson(deps, {roles: ['governor'], unitId})).cookie)
   t.deepEqual([(await governor.get(path)).status, (await governor.post(path, idea)).status], [404, 404])
   const [first, second] = (await secretary.getJson('/meetings/offers')).json().items
   t.like(first, {...idea, by: mali.name})

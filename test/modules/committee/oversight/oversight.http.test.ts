@@ -4,9 +4,9 @@ import {assignedLetterPath} from '#modules/committee/assignment/assignment.ts'
 import {verifyTrail} from '#services/seals'
 import {committeeWithMembers, extractErrorText, postAcceptedForm} from '../../../support/committee/meetings.ts'
 import {htmlProblems} from '../../../support/html.ts'
-import {person} from '../../../support/people.ts'
+import {createTestPerson} from '../../../support/people.ts'
 import {sampleFileBytes} from '../../../support/services/files.ts'
-import {addedSentence, addSentenceViaWordingEditor} from '../../../support/services/form-wording.ts'
+import {addedWordingSentencePattern, addSentenceViaWordingEditor} from '../../../support/services/form-wording.ts'
 import {printedText} from '../../../support/services/wording.ts'
 
 const road = {
@@ -50,7 +50,7 @@ test('a Good Governance Committee selects projects for a fiscal year and records
   t.is((await member.post(`${project}/visits`, visit)).status, 403)
   t.is((await member.post(plan, road)).status, 403)
 
-  const governor = await person(deps, {roles: ['governor'], unitId})
+  const governor = await createTestPerson(deps, {roles: ['governor'], unitId})
   const other = secretary.as(governor.cookie)
   t.is((await other.get(`/committees/${committeeId}`)).status, 200)
   for (const address of [plan, project, seen.pictures[0].href]) t.is((await other.get(address)).status, 404, address)
@@ -240,7 +240,7 @@ test('the half-year oversight report’s totals exclude projects that were only 
 
 test('a draft oversight letter can be reworded and printed, and is treated as sent only once its number and date are entered', async (t) => {
   const {deps, secretary, members, plan, project, unitId} = await overseers(t)
-  const governor = secretary.as((await person(deps, {roles: ['governor'], unitId})).cookie)
+  const governor = secretary.as((await createTestPerson(deps, {roles: ['governor'], unitId})).cookie)
   const page = async () => (await secretary.getJson(project)).json()
   await postAcceptedForm(t, secretary, `${project}/visits`, {...visit, found: 'neglect'})
   const notice = {addressee: 'governor', text: 'ไม่มีป้ายแจ้งวงเงิน', dueOn: '15/2/2570'}
@@ -271,7 +271,7 @@ test('a draft oversight letter can be reworded and printed, and is treated as se
   t.deepEqual(await progress(), {duty: 'met', isTask: false, isReported: true, isAssigned: true, answerForm: 200})
   const issued = await printedText(secretary, print)
   t.regex(issued, /ที่ มห 0017\/47.*14 มกราคม 2570/s)
-  t.regex(issued, addedSentence)
+  t.regex(issued, addedWordingSentencePattern)
   t.is((await secretary.get(`${print}?as=scan`)).status, 200)
   t.is((await secretary.get(editor)).status, 409)
   t.is((await secretary.post(edit, {...notice, version: '2'})).status, 422)

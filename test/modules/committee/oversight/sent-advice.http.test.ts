@@ -1,6 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
 import {newId} from '#lib'
-import {originalPath} from '#services/documents'
+import {signedOriginalPath} from '#services/documents'
 import {setUpMeetingWithResolution} from '../../../support/committee/assignments.ts'
 import {postAcceptedForm} from '../../../support/committee/meetings.ts'
 import {htmlProblems} from '../../../support/html.ts'
@@ -35,7 +35,7 @@ test('the signer’s changes are shown wherever a recommendation letter is quote
   const caveats = async () => (await quotations()).map((text) => text.includes('ให้ถือตามต้นฉบับที่ลงนาม: ตัดข้อ 2'))
   await postAcceptedForm(t, secretary, draft.edit, signed)
   t.deepEqual(await caveats(), [false, false, false, false])
-  await postAcceptedForm(t, secretary, originalPath('oversight-letter', draft.id, 1), {
+  await postAcceptedForm(t, secretary, signedOriginalPath('oversight-letter', draft.id, 1), {
     signerChanges: 'ตัดข้อ 2',
     version: '0',
   })

@@ -1,7 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import {verifyTrail} from '#services/seals'
 import {committeeWithMembers, type Member, postAcceptedForm} from '../../../support/committee/meetings.ts'
-import {person} from '../../../support/people.ts'
+import {createTestPerson} from '../../../support/people.ts'
 import {sampleFileBytes} from '../../../support/services/files.ts'
 
 const photo = {field: 'pictures', name: 'ป้าย.png', bytes: sampleFileBytes.png}
@@ -27,7 +27,7 @@ test('a member can add photos and a comment to a visit, and can withdraw only th
   t.like(items, [{name: own.name, text: 'ไม่มีป้าย'}, undefined])
   const [{pictures, withdraw}] = items
   t.is((await other.client.get(pictures[0].href)).status, 200)
-  const governor = secretary.as((await person(deps, {roles: ['governor'], unitId})).cookie)
+  const governor = secretary.as((await createTestPerson(deps, {roles: ['governor'], unitId})).cookie)
   for (const path of [add, pictures[0].href]) t.is((await governor.get(path)).status, 404)
   t.is((await other.client.post(withdraw.action, {})).status, 403)
   await postAcceptedForm(t, own.client, withdraw.action)

@@ -15,7 +15,7 @@ import {
   dateCellWithFormat,
 } from '../../../support/formats/office.ts'
 import {buildTestPdf, downloadPdfPages} from '../../../support/formats/pdf.ts'
-import {inLibreOffice} from '../../../support/formats/word.ts'
+import {testIfLibreOfficeInstalled} from '../../../support/formats/word.ts'
 
 const withShell = isWindows ? test.skip : test
 const model = async (client: Client, path: string) => (await client.getJson(path)).json()
@@ -97,7 +97,7 @@ withShell('files converted by an earlier release are converted again, unless the
   t.regex((await downloadPdfPages(secretary, pdf)).join(), /ยอดรวม/)
 })
 
-inLibreOffice(test)(
+testIfLibreOfficeInstalled(test)(
   'the upload and invitation pages name the files that cannot be displayed, and link to converted pages',
   async (t) => {
     t.timeout(240_000)

@@ -7,9 +7,9 @@ import type {Client} from '../../../support/app.ts'
 import {
   agendaItemInput,
   committeeWithMembers,
-  meetingCalledForToday,
   postAcceptedForm,
   seatTestMember,
+  setUpMeetingForToday,
 } from '../../../support/committee/meetings.ts'
 import {attachItemEnclosures, secretItemPattern, setUpMeetingWithEnclosures} from '../../../support/committee/packs.ts'
 import {buildPdfUpload, downloadBytes, downloadPdfPages, extractPdfPages} from '../../../support/formats/pdf.ts'
@@ -102,7 +102,7 @@ test('sent minutes are included in the pack, filtered for each reader but with t
     agendaItemInput({title: 'การลงโทษ', secrecy: 'secret', parties: 'ปิติ ยินดี'}),
     agendaItemInput({title: 'แผนพัฒนา'}),
   ]
-  const office = await meetingCalledForToday(t, {items})
+  const office = await setUpMeetingForToday(t, {items})
   const {deps, nobody, unitId, secretary, meeting, members, committeeId} = office
   const recused = members.find(({name}) => name.includes('ปิติ'))!
   await postAcceptedForm(t, secretary, `${meeting}/opening`)

@@ -6,8 +6,8 @@ import type {Client} from '../../../support/app.ts'
 import {
   agendaItemInput,
   committeeWithMembers,
-  meetingCalledForToday,
   postAcceptedForm,
+  setUpMeetingForToday,
 } from '../../../support/committee/meetings.ts'
 import {secretItemPattern, setUpMeetingWithEnclosures} from '../../../support/committee/packs.ts'
 import {lastPathSegment, setPackPageLabels} from '../../../support/committee/page-labels.ts'
@@ -137,7 +137,7 @@ test('an enclosure’s title is encrypted with its file, and is kept when the fi
     committeeId,
     meeting,
     items: [item = ''],
-  } = await meetingCalledForToday(t, {there: 0})
+  } = await setUpMeetingForToday(t, {there: 0})
   await secretary.upload(`${item}/papers`, {fileTitles: 'สำนวนแรก'}, await buildPdfUpload('1.pdf', 'ก'))
   const readable = async () =>
     JSON.stringify([

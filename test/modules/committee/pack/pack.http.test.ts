@@ -14,8 +14,8 @@ import {
   downloadPdfPages,
   extractPdfPages,
 } from '../../../support/formats/pdf.ts'
-import {inLibreOffice} from '../../../support/formats/word.ts'
-import {person} from '../../../support/people.ts'
+import {testIfLibreOfficeInstalled} from '../../../support/formats/word.ts'
+import {createTestPerson} from '../../../support/people.ts'
 import {sampleFileBytes} from '../../../support/services/files.ts'
 import {createApiClient} from '../../../support/services/tokens.ts'
 
@@ -56,7 +56,7 @@ test('each member’s pack contains only what they may read, with shared page nu
   t.like(copies, {takeBack: null, rows: [{number: 1, name: member.name, electronic: true}, {number: 2}]})
   t.is(history.filter(({what}: {what: string}) => what === 'ดาวน์โหลดเอกสารการประชุมที่มีเรื่องนี้').length, 3)
   t.notRegex(JSON.stringify((await model(chair.client, secret)).history), new RegExp(member.name))
-  const stranger = await person(deps, {roles: ['hr-head'], unitId})
+  const stranger = await createTestPerson(deps, {roles: ['hr-head'], unitId})
   t.is((await nobody.as(stranger.cookie).get(pack)).status, 404)
 })
 
@@ -147,7 +147,7 @@ onceOf(test)('the pack’s page shows progress until the pack is ready', async (
   t.is((await download(member.client, pack)).headers.get('content-type'), 'application/pdf')
 })
 
-inLibreOffice(test)('a Word file is converted for the pack, the item page and search', async (t) => {
+testIfLibreOfficeInstalled(test)('a Word file is converted for the pack, the item page and search', async (t) => {
   t.timeout(120_000)
   const {deps, secretary, member, recused, last, secret, pack} = await setUpMeetingWithEnclosures(t)
   deps.config.libreOffice = 'soffice'

@@ -1,7 +1,7 @@
 import test from 'ava'
 import {verifyTrail} from '#services/seals'
 import type {Client} from '../../../support/app.ts'
-import {meetingCalledForToday, postAcceptedForm} from '../../../support/committee/meetings.ts'
+import {postAcceptedForm, setUpMeetingForToday} from '../../../support/committee/meetings.ts'
 import {isTextOnTodayPage, readPanelModel, setUpUpcomingMeeting} from '../../../support/committee/member-acts.ts'
 import {htmlProblems} from '../../../support/html.ts'
 
@@ -67,7 +67,7 @@ test('a member who is recused later cannot see the questions on a secret item, n
 })
 
 test('the secretary enters a question from paper, also after the meeting, when members can no longer ask', async (t) => {
-  const {secretary, members, meeting, items} = await meetingCalledForToday(t)
+  const {secretary, members, meeting, items} = await setUpMeetingForToday(t)
   const [item = ''] = items
   const [member] = members
   await postAcceptedForm(t, secretary, `${meeting}/opening`)

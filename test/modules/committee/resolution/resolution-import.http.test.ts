@@ -3,8 +3,8 @@ import {runComplianceCheck} from '#modules/compliance'
 import {
   committeeWithMembers,
   extractErrorText,
-  meetingCalledForToday,
   postAcceptedForm,
+  setUpMeetingForToday,
 } from '../../../support/committee/meetings.ts'
 
 const tableOf = (...rows: string[]) => ({
@@ -15,7 +15,7 @@ const tableOf = (...rows: string[]) => ({
 const survey = '4/2569,18/11/2569,แผนอัตรากำลัง,ให้สำรวจตำแหน่งว่าง,สำนักงานจังหวัด,,28/2/2570'
 
 test('importing open resolutions creates their meetings and tasks once, and causes no breach', async (t) => {
-  const {deps, secretary, members, committeeId, meeting} = await meetingCalledForToday(t, {items: []})
+  const {deps, secretary, members, committeeId, meeting} = await setUpMeetingForToday(t, {items: []})
   await deps.db.updateTable('meeting').set({heldOn: '2027-01-12'}).execute()
   for (const step of ['opening', 'ending']) await postAcceptedForm(t, secretary, `${meeting}/${step}`)
   const path = `/committees/${committeeId}/resolutions/import`
@@ -48,7 +48,7 @@ test('importing open resolutions creates their meetings and tasks once, and caus
 })
 
 test('an import with invalid rows records nothing and reports each invalid row', async (t) => {
-  const {secretary, committeeId} = await meetingCalledForToday(t)
+  const {secretary, committeeId} = await setUpMeetingForToday(t)
   const wrong = [
     ['4,19/11/2569,ก,ข,ค,,', 'วันที่ประชุม: ข้อมูลในระบบ'],
     ['5/2568,19/12/2569,ก,ข,ค,,', 'ครั้งที่ประชุม: โปรดกรอกครั้งที่และปี'],

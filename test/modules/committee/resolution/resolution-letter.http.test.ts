@@ -2,8 +2,8 @@ import test from 'ava'
 import {
   agendaItemInput,
   extractErrorText,
-  meetingCalledForToday,
   postAcceptedForm,
+  setUpMeetingForToday,
 } from '../../../support/committee/meetings.ts'
 
 test('a letter quotes a resolution verbatim to a party or task owner, and gets its number when it is sent', async (t) => {
@@ -13,7 +13,7 @@ test('a letter quotes a resolution verbatim to a party or task owner, and gets i
     secretary,
     members,
     items: [item = ''],
-  } = await meetingCalledForToday(t, {
+  } = await setUpMeetingForToday(t, {
     items: [agendaItemInput({title: 'ย้ายนายปิติ', parties: 'นายปิติ ยินดี', secrecy: 'secret'})],
   })
   await postAcceptedForm(t, secretary, `${meeting}/opening`)
@@ -75,7 +75,7 @@ test('a defeated motion is shown as defeated in the letter to its party, the min
     meeting,
     secretary,
     items: [item = ''],
-  } = await meetingCalledForToday(t, {items: [agendaItemInput({title: 'การลงโทษทางวินัย', proposal: motion})]})
+  } = await setUpMeetingForToday(t, {items: [agendaItemInput({title: 'การลงโทษทางวินัย', proposal: motion})]})
   await postAcceptedForm(t, secretary, `${meeting}/opening`)
   await postAcceptedForm(t, secretary, `${item}/opening`)
   await postAcceptedForm(t, secretary, `${item}/resolution`, {way: 'show', for: '2', against: '4', text: motion})

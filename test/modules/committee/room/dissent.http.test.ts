@@ -1,11 +1,11 @@
 import test from 'ava'
-import {extractErrorText, meetingCalledForToday, postAcceptedForm} from '../../../support/committee/meetings.ts'
+import {extractErrorText, postAcceptedForm, setUpMeetingForToday} from '../../../support/committee/meetings.ts'
 
 const reason = 'ยังไม่มีข้อมูลเพียงพอ'
 
 /** An item decided by three votes to one, without a member who was recused and one who had left before. */
-async function decided(t: Parameters<typeof meetingCalledForToday>[0], vote: Record<string, string> = {}) {
-  const office = await meetingCalledForToday(t)
+async function decided(t: Parameters<typeof setUpMeetingForToday>[0], vote: Record<string, string> = {}) {
+  const office = await setUpMeetingForToday(t)
   const {
     secretary,
     meeting,

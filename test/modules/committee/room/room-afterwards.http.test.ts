@@ -1,10 +1,10 @@
 import test from 'ava'
-import {meetingCalledForToday, postAcceptedForm} from '../../../support/committee/meetings.ts'
+import {postAcceptedForm, setUpMeetingForToday} from '../../../support/committee/meetings.ts'
 
 type Shown = {name: string; badge: {label: string}; times: string[]}
 
 test('after a meeting, the meeting room page shows each member’s arrival and departure times and the quorum at the start', async (t) => {
-  const {meeting, secretary, members} = await meetingCalledForToday(t, {there: 4})
+  const {meeting, secretary, members} = await setUpMeetingForToday(t, {there: 4})
   await postAcceptedForm(t, secretary, `${meeting}/opening`)
   await postAcceptedForm(t, secretary, `${meeting}/ending`)
   const {quorum, members: shown} = (await secretary.getJson(`${meeting}/room`)).json()
@@ -18,7 +18,7 @@ test('after a meeting, the meeting room page shows each member’s arrival and d
 })
 
 test('a meeting that failed for lack of a quorum still shows how many members came', async (t) => {
-  const {meeting, secretary} = await meetingCalledForToday(t, {there: 2})
+  const {meeting, secretary} = await setUpMeetingForToday(t, {there: 2})
   await postAcceptedForm(t, secretary, `${meeting}/failure`)
   const {quorum} = (await secretary.getJson(`${meeting}/room`)).json()
   t.regex(quorum.title, /^ไม่ครบองค์ประชุมเมื่อเวลา .* โดยมีผู้มาประชุม 2 คน จากผู้มีสิทธิ 6 คน/)

@@ -3,8 +3,8 @@ import {
   agendaItemInput,
   committeeWithMembers,
   extractErrorText,
-  meetingCalledForToday,
   postAcceptedForm,
+  setUpMeetingForToday,
 } from '../../../support/committee/meetings.ts'
 
 test('a recusal changes the quorum only for its item, and a lost quorum blocks the vote', async (t) => {
@@ -14,7 +14,7 @@ test('a recusal changes the quorum only for its item, and a lost quorum blocks t
     secretary,
     members,
     items: [first = '', second = ''],
-  } = await meetingCalledForToday(t, {items, there: 4})
+  } = await setUpMeetingForToday(t, {items, there: 4})
   await postAcceptedForm(t, secretary, `${meeting}/opening`)
   await postAcceptedForm(t, secretary, `${first}/opening`)
   const room = async () => (await secretary.getJson(`${meeting}/room`)).json()
@@ -38,7 +38,7 @@ test('a tie is decided by the casting vote, and a dissenter’s reason is record
     secretary,
     members,
     items: [item = ''],
-  } = await meetingCalledForToday(t)
+  } = await setUpMeetingForToday(t)
   await postAcceptedForm(t, secretary, `${meeting}/opening`)
   await postAcceptedForm(t, secretary, `${item}/opening`)
   const votes = {way: 'show', for: '3', against: '3', text: 'เห็นชอบตามที่เสนอ'}
@@ -63,7 +63,7 @@ test('a roll-call vote requires a choice from every participating member', async
     secretary,
     members,
     items: [item = ''],
-  } = await meetingCalledForToday(t, {members: 3})
+  } = await setUpMeetingForToday(t, {members: 3})
   await postAcceptedForm(t, secretary, `${meeting}/opening`)
   await postAcceptedForm(t, secretary, `${item}/opening`)
   const [a, b, c] = members.map(({id}) => `choice-${id}`)
@@ -81,7 +81,7 @@ test('a challenged member stays if two thirds of the others agree in a secret ba
     secretary,
     members,
     items: [item = ''],
-  } = await meetingCalledForToday(t)
+  } = await setUpMeetingForToday(t)
   await postAcceptedForm(t, secretary, `${meeting}/opening`)
   await postAcceptedForm(t, secretary, `${item}/opening`)
   const challenged = (at: number, keepVotesFor: string) => ({
@@ -107,7 +107,7 @@ test('a challenged member stays if two thirds of the others agree in a secret ba
 })
 
 test('a member who is present can neither arrive again nor have a substitute', async (t) => {
-  const {meeting, secretary, members} = await meetingCalledForToday(t, {kind: 'working-group', items: [], there: 1})
+  const {meeting, secretary, members} = await setUpMeetingForToday(t, {kind: 'working-group', items: [], there: 1})
   const [here, away] = members.map(({id}) => id)
   const both = await Promise.all([1, 2].map(() => secretary.post(`${meeting}/arrivals`, {memberId: away ?? ''})))
   t.deepEqual(both.map(({status}) => status).sort(), [303, 409], 'two secretaries at once')
@@ -119,7 +119,7 @@ test('a member who is present can neither arrive again nor have a substitute', a
 })
 
 test('a substitute is rejected if the committee type allows none', async (t) => {
-  const {meeting, secretary, members} = await meetingCalledForToday(t, {items: [], there: 0})
+  const {meeting, secretary, members} = await setUpMeetingForToday(t, {items: [], there: 0})
   const instead = {memberId: members[0]?.id ?? '', substitute: 'นายแทน ขยัน'}
   const refused = await secretary.post(`${meeting}/substitutes`, instead)
   t.is(refused.status, 409)
@@ -134,7 +134,7 @@ test('an undecided item moves to the next agenda and stays hidden from its parti
     secretary,
     members,
     items: [item = ''],
-  } = await meetingCalledForToday(t, {items})
+  } = await setUpMeetingForToday(t, {items})
   await postAcceptedForm(t, secretary, `${meeting}/opening`)
   await postAcceptedForm(t, secretary, `${item}/opening`)
   await postAcceptedForm(t, secretary, `${item}/discussion`, {discussion: 'ขอข้อมูลเพิ่ม', version: '2'})
@@ -158,7 +158,7 @@ test('an undecided item moves to the next agenda and stays hidden from its parti
 })
 
 test('a meeting without a quorum fails and is reconvened with a quorum of one third', async (t) => {
-  const {committeeId, meeting, secretary, members} = await meetingCalledForToday(t, {there: 2})
+  const {committeeId, meeting, secretary, members} = await setUpMeetingForToday(t, {there: 2})
   t.is((await secretary.post(`${meeting}/opening`)).status, 409)
   await postAcceptedForm(t, secretary, `${meeting}/failure`)
   const recallOf = meeting.split('/').at(-1) ?? ''
@@ -194,7 +194,7 @@ test('documents of a cancelled draft meeting become readable with the next notic
 })
 
 test('an item can be added from the room page during the meeting and considered there', async (t) => {
-  const {meeting, secretary} = await meetingCalledForToday(t, {items: []})
+  const {meeting, secretary} = await setUpMeetingForToday(t, {items: []})
   await postAcceptedForm(t, secretary, `${meeting}/opening`)
   const {add} = (await secretary.getJson(`${meeting}/room`)).json()
   const {form, back} = (await secretary.getJson(add)).json()
@@ -210,7 +210,7 @@ test('an item can be added from the room page during the meeting and considered 
 })
 
 test('a member is chosen to preside once the chair and the vice-chair have left', async (t) => {
-  const {meeting, secretary, members} = await meetingCalledForToday(t)
+  const {meeting, secretary, members} = await setUpMeetingForToday(t)
   await postAcceptedForm(t, secretary, `${meeting}/opening`)
   for (const {id} of members.slice(0, 2)) await postAcceptedForm(t, secretary, `${meeting}/departures`, {memberId: id})
   await postAcceptedForm(t, secretary, `${meeting}/presider`, {memberId: members[2]?.id ?? ''})
@@ -218,7 +218,7 @@ test('a member is chosen to preside once the chair and the vice-chair have left'
 })
 
 test('an arrival is rejected after the meeting has ended, and minutes cannot be sent before they are drafted', async (t) => {
-  const {meeting, secretary, members} = await meetingCalledForToday(t)
+  const {meeting, secretary, members} = await setUpMeetingForToday(t)
   const member = {memberId: members[2]?.id ?? ''}
   await postAcceptedForm(t, secretary, `${meeting}/opening`)
   for (const step of ['departures', 'arrivals', 'departures'])

@@ -1,8 +1,8 @@
 import test from 'ava'
 import {classifyTaskTimeliness} from '#modules/committee/statistics/statistics.ts'
-import {agendaItemInput, meetingCalledForToday, postAcceptedForm} from '../../../support/committee/meetings.ts'
+import {agendaItemInput, postAcceptedForm, setUpMeetingForToday} from '../../../support/committee/meetings.ts'
 import {quick} from '../../../support/marks.ts'
-import {person} from '../../../support/people.ts'
+import {createTestPerson} from '../../../support/people.ts'
 import {countQueries} from '../../../support/queries.ts'
 
 type Row = {name: string; cells: {text: string; value: number | null}[]}
@@ -16,7 +16,7 @@ test('a committee’s annual statistics show attendance, items considered and wh
     secretary,
     members,
     items: [first = '', second = ''],
-  } = await meetingCalledForToday(t, {
+  } = await setUpMeetingForToday(t, {
     items: [agendaItemInput({parties: 'ปิติ ยินดี'}), agendaItemInput({title: 'อีกเรื่อง', kind: ''})],
     there: 5,
   })
@@ -63,7 +63,7 @@ test('a committee’s annual statistics show attendance, items considered and wh
   t.is((await secretary.get(`${path}/print?as=word`)).status, 200)
   t.regex((await secretary.get(`${path}/print`)).text, /นายมานะ อดทน/)
   t.is((await secretary.get(`${path}/export.xlsx`)).status, 200)
-  const governor = await person(deps, {roles: ['governor'], unitId})
+  const governor = await createTestPerson(deps, {roles: ['governor'], unitId})
   t.is((await secretary.as(governor.cookie).get(`/committees/${committeeId}`)).status, 200)
   t.is((await secretary.as(governor.cookie).get(path)).status, 404, 'he does not follow its meetings')
 

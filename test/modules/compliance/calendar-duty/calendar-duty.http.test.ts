@@ -9,7 +9,7 @@ import {
   approveInput,
   idFromPath,
   planItemInput,
-  postAccepted,
+  postAndAssertAccepted,
   setUpAuditPlanning,
 } from '../../../support/audit/audit-plans.ts'
 import {setUpEmptyInstallation} from '../../../support/new-office.ts'
@@ -114,13 +114,13 @@ test('an audit plan that was never started appears in the forecast and on the To
 test('a plan submitted in September and signed in October breaks no law, and leaves the Today page', async (t) => {
   const office = await setUpAuditPlanning(t, {today: '2027-09-30'})
   const {deps, chief, governor, plan} = office
-  await postAccepted(t, chief, `${plan}/items`, planItemInput(office))
-  const paper = await postAccepted(t, chief, `${plan}/proposal`, {route: 'governor', note: ''})
+  await postAndAssertAccepted(t, chief, `${plan}/items`, planItemInput(office))
+  const paper = await postAndAssertAccepted(t, chief, `${plan}/proposal`, {route: 'governor', note: ''})
   await runComplianceCheck(deps)
   t.regex((await chief.client.get(plan)).text, /เสนอแผนเมื่อ 30 กันยายน[^<]+ยังไม่ได้รับอนุมัติ/)
   await dawns(deps, '2027-10-02')
   t.true(await hasPlanTask(chief.client))
-  await postAccepted(t, governor, `${paper}/signature`, approveInput)
+  await postAndAssertAccepted(t, governor, `${paper}/signature`, approveInput)
   await runComplianceCheck(deps)
   t.like(await resultsOf(deps, planRule), [{outcome: 'breached', missed: 1, unitId: office.unit}])
   t.regex((await chief.client.get(plan)).text, /ทันกำหนด.*ยังไม่ชัดเจนว่าต้องลงนาม/)

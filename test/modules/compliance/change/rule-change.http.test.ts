@@ -12,11 +12,11 @@ import {reopenRuleChange} from '#modules/compliance/change/change.actions.ts'
 import {allowedParameterRange, isInRange, latestNumericParameters} from '#modules/compliance/change/change.fields.ts'
 import {
   buildRuleFromPattern,
-  isDatePattern,
+  isDateBasedRuleTemplate,
   listDateFacts,
+  listFactsForRuleTemplate,
   listRuleScopeOptions,
-  listTestableFacts,
-  rulePatterns,
+  ruleTemplateKinds,
   subjectSupportsPattern,
 } from '#modules/compliance/change/patterns.ts'
 import {buildRulesZip} from '#modules/compliance/change/rule-files.ts'
@@ -252,11 +252,11 @@ test('another province can import exported rule files, and errors name their loc
 test('every rule template produces a valid rule for every record field that can be chosen in it', async (t) => {
   const {file} = requireCatalogueRule(shipped, absenceRuleId)
   for (const subject of shipped.subjects.values())
-    for (const pattern of rulePatterns.filter((each) => subjectSupportsPattern(subject, each)))
-      for (const [at, [fact]] of listTestableFacts(subject, pattern).entries()) {
+    for (const pattern of ruleTemplateKinds.filter((each) => subjectSupportsPattern(subject, each)))
+      for (const [at, [fact]] of listFactsForRuleTemplate(subject, pattern).entries()) {
         const since = pattern === 'every' ? null : (listDateFacts(subject).find(([name]) => name !== fact)?.[0] ?? null)
         const examples = ['met', 'breached'].map((key, fails) =>
-          isDatePattern(pattern)
+          isDateBasedRuleTemplate(pattern)
             ? {key, day: '2027-01-31', laterDay: fails ? '2027-12-01' : '2027-02-01'}
             : {key, value: (pattern === 'at-most') === Boolean(fails) ? 9 : 0},
         )

@@ -6,13 +6,13 @@ import {findOfficialOfResult, isSecretResult} from '#modules/compliance/follow-u
 import {runJobs} from '#services/jobs'
 import {type Client, serve} from '../../../support/app.ts'
 import {setUpAuditInFieldwork} from '../../../support/audit/findings.ts'
-import {exampleProvince, seeded} from '../../../support/example.ts'
+import {createSeededTestDeps, exampleProvince} from '../../../support/example.ts'
 import {parseSheet} from '../../../support/formats/sheet.ts'
 import {readWordXml} from '../../../support/formats/word.ts'
 import {htmlProblems} from '../../../support/html.ts'
 import {docketOffice, listInvalidFields} from '../../../support/integrity/dockets.ts'
 import {quick} from '../../../support/marks.ts'
-import {callerForTestAccount, person} from '../../../support/people.ts'
+import {callerForTestAccount, createTestPerson} from '../../../support/people.ts'
 import {confirmAsSecondPerson} from '../../../support/personnel/comparison.ts'
 import {loadModuleResponsibilities} from '../../../support/personnel/leaving.ts'
 import {findTablesContaining} from '../../../support/privacy/remains.ts'
@@ -278,8 +278,8 @@ test('an auditor combines many breaches into one draft finding, which the staff 
   const {deps, agency, engagementId, rowOf, id} = await setUpAuditInFieldwork(t)
   const nobody = await serve(t, deps)
   const unitId = id('จังหวัดมุกดาหาร')
-  const chief = nobody.as((await person(deps, {roles: ['chief-auditor', 'hr-officer'], unitId})).cookie)
-  const keeper = nobody.as((await person(deps, {roles: ['hr-head'], unitId})).cookie)
+  const chief = nobody.as((await createTestPerson(deps, {roles: ['chief-auditor', 'hr-officer'], unitId})).cookie)
+  const keeper = nobody.as((await createTestPerson(deps, {roles: ['hr-head'], unitId})).cookie)
   for (const surname of ['หนึ่ง', 'สอง']) await insertCompliantOfficial(deps, agency, {surname, retiresOn: '2060-10-01'})
   await runComplianceCheck(deps, {full: true})
   const {makeFinding, items} = await read(chief, `/compliance/results?outcome=breached&rule=${retirement}`)
@@ -322,7 +322,7 @@ test('the annual compliance statement includes each result once in print, Word a
 })
 
 test('every type of result identifies the official concerned and whether it is secret', async (t) => {
-  const deps = await seeded(t, exampleProvince)
+  const deps = await createSeededTestDeps(t, exampleProvince)
   const all = await deps.db.selectFrom('ruleResult').select(['subject', 'subjectId', 'ruleId']).orderBy('id').execute()
   const personal = new Set<string>()
   const secret = new Set<string>()

@@ -9,17 +9,17 @@ import {beginCheck} from '#modules/compliance/check.ts'
 import {loadFactsForCheck} from '#modules/compliance/check-steps.ts'
 import {evaluateRecords} from '#modules/compliance/evaluate-records.ts'
 import {listVisibleForecast} from '#modules/compliance/forecast/forecast.page.ts'
-import {makeForecast} from '#modules/compliance/forecast/make-forecast.ts'
+import {ensureBreachForecastStored} from '#modules/compliance/forecast/make-forecast.ts'
 import {loadFutureFactSpans, predictBreaches} from '#modules/compliance/forecast/predict-breaches.ts'
 import {buildResultViewContext} from '#modules/compliance/result-view.ts'
 import {listRuleSubjects, secretRuleSubjectNames} from '#modules/compliance/rule-subject.ts'
-import {leftService} from '#modules/personnel/official/official-status.ts'
+import {leftServiceStatus} from '#modules/personnel/official/official-status.ts'
 import {loadActorByUsername} from '#services/accounts'
 import {runJobs} from '#services/jobs'
 import {addDays} from '#thai'
 import {testDeps} from '../../../support/app.ts'
 import {onceOf} from '../../../support/database.ts'
-import {exampleProvince, seeded} from '../../../support/example.ts'
+import {createSeededTestDeps, exampleProvince} from '../../../support/example.ts'
 import {htmlProblems} from '../../../support/html.ts'
 import {absenceRuleId, setUpComplianceOffice} from '../law-office.ts'
 import {changeOfficial, depsWithToday, insertCompliantOfficial, insertProvinceOrAgency} from '../support.ts'
@@ -109,7 +109,7 @@ async function breachedOn(deps: Deps, day: string) {
 once(
   'the example province’s forecast includes every breach that a later check finds, and its report omits secret results',
   async (t) => {
-    const deps = await seeded(t, exampleProvince)
+    const deps = await createSeededTestDeps(t, exampleProvince)
     const today = deps.clock.today()
     const stored = await deps.db.selectFrom('ruleForecast').selectAll().execute()
     const occurrenceOf = (row: {subjectId: string; ruleId: string; occurrence: string}) =>
@@ -145,7 +145,7 @@ once(
 once(
   'every breach found on a later date was in the forecast, including those with a document awaiting signature',
   async (t) => {
-    const deps = await seeded(t, exampleProvince)
+    const deps = await createSeededTestDeps(t, exampleProvince)
     const breaches = deps.db.selectFrom('ruleResult').selectAll().where('outcome', '=', 'breached')
     const foreseen = await deps.db.selectFrom('ruleForecast').selectAll().execute()
     const known = new Set([...foreseen, ...(await breaches.execute())].map(keyOf))
@@ -161,7 +161,7 @@ once(
 once(
   'for every record type, loading a past date’s compliance data in small batches gives the same records as loading it at once',
   async (t) => {
-    const deps = await seeded(t, exampleProvince)
+    const deps = await createSeededTestDeps(t, exampleProvince)
     for (const day of [-5, -60, -200].map((days) => addDays(deps.clock.today(), days)))
       for (const {subject, facts} of listRuleSubjects(deps.modules)) {
         const all = (await facts(deps, {after: null, limit: 12}, day)).map(({id}) => id)
@@ -174,7 +174,7 @@ once(
 once(
   'for every record type, the data that the forecast projects equals the data loaded for each date, even if an auditor is barred for only a week',
   async (t) => {
-    const deps = await seeded(t, exampleProvince)
+    const deps = await createSeededTestDeps(t, exampleProvince)
     const day = (ahead: number) => addDays(deps.clock.today(), ahead)
     await deps.db
       .updateTable('engagementMember')
@@ -209,9 +209,9 @@ test('the forecast covers an official who serves for only part of the period, an
     absenceExcused: 0,
   })
   for (const [officialId, validFrom, status] of [
-    [absent, '2027-01-18', leftService],
+    [absent, '2027-01-18', leftServiceStatus],
     [absent, '2027-01-25', 'ปฏิบัติราชการ'],
-    [brief, '2027-02-18', leftService],
+    [brief, '2027-02-18', leftServiceStatus],
   ] as const)
     await deps.db
       .insertInto('officialStatus')
@@ -235,7 +235,7 @@ test('a forecast breach is shown with its remedy to permitted readers, and disap
   const {deps, hr, as, model, absent, province} = await setUpComplianceOffice(t)
   await runComplianceCheck(deps)
   t.like(await model(path), {isReady: false, total: null})
-  await makeForecast(deps)
+  await ensureBreachForecastStored(deps)
   const page = await model(path)
   t.like(page, {
     total: 1,

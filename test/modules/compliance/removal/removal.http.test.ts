@@ -2,11 +2,11 @@ import test, {type ExecutionContext} from 'ava'
 import {findRootUnitId, runComplianceCheck} from '#modules/compliance'
 import type {StatementLine} from '#modules/compliance/statement/statement.ts'
 import {runJobs} from '#services/jobs'
-import {createLinkedForm} from '../../../duties/linked-form.ts'
+import {createFormSubmitterForLink} from '../../../duties/linked-form.ts'
 import {type Client, serve} from '../../../support/app.ts'
 import {extractErrorText} from '../../../support/committee/meetings.ts'
-import {exampleProvince, seeded} from '../../../support/example.ts'
-import {person} from '../../../support/people.ts'
+import {createSeededTestDeps, exampleProvince} from '../../../support/example.ts'
+import {createTestPerson} from '../../../support/people.ts'
 import {
   insertOfficialFromForm,
   postOfficialCorrection,
@@ -110,7 +110,7 @@ for (const [what, typed, cause, alerts] of [
 test('a breach that disappears because on-time evaluations are entered afterwards is listed as removed, but raises no alert', async (t) => {
   const {deps, late, hr} = await officeInBreach(t)
   for (const evaluatedOn of ['2026-09-01', '2026-12-01'])
-    await createLinkedForm(t, hr, `/personnel/officials/${late}/probation-evaluation`).send({evaluatedOn})
+    await createFormSubmitterForLink(t, hr, `/personnel/officials/${late}/probation-evaluation`).send({evaluatedOn})
   await runJobs(deps)
   t.regex((await statementFor(hr)).removed[0].cause, /บันทึกเพิ่ม/)
   t.deepEqual(await readOpenAlerts(hr), [])
@@ -135,10 +135,12 @@ test('withdrawing the record of a late action and entering it again with an on-t
 })
 
 test('the statement lists every breach that a setting change removes from the example province', async (t) => {
-  const deps = await seeded(t, exampleProvince)
+  const deps = await createSeededTestDeps(t, exampleProvince)
   const client = await serve(t, deps)
-  const governor = client.as((await person(deps, {roles: ['governor'], unitId: await findRootUnitId(deps.db)})).cookie)
-  const admin = client.as((await person(deps, {roles: ['administrator'], unitId: null})).cookie)
+  const governor = client.as(
+    (await createTestPerson(deps, {roles: ['governor'], unitId: await findRootUnitId(deps.db)})).cookie,
+  )
+  const admin = client.as((await createTestPerson(deps, {roles: ['administrator'], unitId: null})).cookie)
   const raised = deps.db.selectFrom('alert').select('message').where('subject', 'in', ['Setting', 'Holiday', 'Check'])
   t.deepEqual(await raised.execute(), [])
   const failed = ({total, olderOpen, olderPast}: Record<'total' | 'olderOpen' | 'olderPast', StatementLine>) =>
@@ -162,8 +164,8 @@ test('the statement lists every breach that a setting change removes from the ex
 })
 
 test('a breach that disappears because a rule’s parameter was relaxed is listed with the user who changed the parameter', async (t) => {
-  const deps = await seeded(t, exampleProvince)
-  const {cookie} = await person(deps, {roles: ['hr-head'], unitId: await findRootUnitId(deps.db)})
+  const deps = await createSeededTestDeps(t, exampleProvince)
+  const {cookie} = await createTestPerson(deps, {roles: ['hr-head'], unitId: await findRootUnitId(deps.db)})
   const keeper = (await serve(t, deps)).as(cookie)
   // A changed parameter applies only from today. The test therefore needs a breach with a future date, and uses an
   // official's leave.

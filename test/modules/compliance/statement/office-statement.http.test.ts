@@ -7,12 +7,12 @@ import {buildRuleReport} from '#modules/compliance/statement/rule-report.ts'
 import {runJobs} from '#services/jobs'
 import {documentToPlainText, extractDocumentHtml} from '../../../documents/text.ts'
 import {type Client, serve} from '../../../support/app.ts'
-import {scan, submitWithScan} from '../../../support/audit/audit-paper.ts'
+import {sampleScanUpload, submitWithScan} from '../../../support/audit/audit-paper.ts'
 import {
   agendaItemInput,
   extractErrorText,
-  meetingCalledForToday,
   postAcceptedForm,
+  setUpMeetingForToday,
 } from '../../../support/committee/meetings.ts'
 import {downloadBytes} from '../../../support/formats/pdf.ts'
 import {readWordXml} from '../../../support/formats/word.ts'
@@ -164,7 +164,7 @@ test('a compliance statement signed on paper is dated by its signature rather th
   async function recordSignature(signedOn: string) {
     const signer = (await read(typist, `${request}/paper`)).form.fields.signer.options[0].value
     const answer = await submitWithScan(typist, `${request}/paper`, {outcome: 'approve', signer, signedOn}, [
-      {...scan, field: 'scan'},
+      {...sampleScanUpload, field: 'scan'},
     ])
     t.is(answer.status, 303, extractErrorText(answer.text))
   }
@@ -199,7 +199,7 @@ test('signing a new edition closes the task to amend an edition that was signed 
   await runComplianceCheck(october)
   const signer = (await read(staff, `${request}/paper`)).form.fields.signer.options[0].value
   await submitWithScan(staff, `${request}/paper`, {outcome: 'approve', signer, signedOn: '5/10/2570'}, [
-    {...scan, field: 'scan'},
+    {...sampleScanUpload, field: 'scan'},
   ])
   const hasTask = async () => (await staff.get('/')).text.includes('แก้ไขเอกสารที่ลงนามแล้วแต่ไม่ตรงกับข้อมูล')
   const second = await propose(await save(begin, {reason: 'พบข้อบกพร่องเพิ่ม'}, staff), staff)
@@ -333,7 +333,7 @@ test('a personnel order’s compliance results are included in the statement onl
 
 /** The statement's figures after one meeting of a committee of this kind, which passed one resolution. */
 async function figuresAfterMeeting(t: ExecutionContext, kind: string) {
-  const {deps, secretary, meeting, items} = await meetingCalledForToday(t, {kind, items: [agendaItemInput({kind: ''})]})
+  const {deps, secretary, meeting, items} = await setUpMeetingForToday(t, {kind, items: [agendaItemInput({kind: ''})]})
   for (const path of [meeting, items[0]]) await postAcceptedForm(t, secretary, `${path}/opening`)
   await postAcceptedForm(t, secretary, `${items[0]}/resolution`, {way: 'assent', text: 'เห็นชอบ'})
   await postAcceptedForm(t, secretary, `${meeting}/ending`)

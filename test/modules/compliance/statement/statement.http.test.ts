@@ -8,7 +8,7 @@ import {nonSecretResultCondition} from '#modules/compliance/statement/secrecy.st
 import {sumStatementTotals} from '#modules/compliance/statement/statement.ts'
 import {runJobs} from '#services/jobs'
 import {serve} from '../../../support/app.ts'
-import {exampleProvince, seeded} from '../../../support/example.ts'
+import {createSeededTestDeps, exampleProvince} from '../../../support/example.ts'
 import {signedInClient} from '../../../support/people.ts'
 import {sendWithScan} from '../../../support/performance/paper-rounds.ts'
 import {prefilledValues} from '../../../support/personnel/official-form.ts'
@@ -18,7 +18,7 @@ import {changeOfficial, depsWithToday, insertCompliantOfficial} from '../support
 const printed = (year: number) => `/compliance/years/${year}/statement/print`
 
 async function example(t: ExecutionContext) {
-  const deps = await seeded(t, exampleProvince)
+  const deps = await createSeededTestDeps(t, exampleProvince)
   const chief = await signedInClient(deps, await serve(t, deps), 'chief-auditor')
   return {deps, chief, read: async (path: string) => (await chief.getJson(path)).json()}
 }
@@ -36,7 +36,7 @@ test('a year without any activity has no met results, even if no check ran in th
 })
 
 test('the statement counts exactly the results that are not secret', async (t) => {
-  const deps = await seeded(t, exampleProvince)
+  const deps = await createSeededTestDeps(t, exampleProvince)
   const records = deps.db
     .selectFrom('ruleResult')
     .select(['subject', 'subjectId'])

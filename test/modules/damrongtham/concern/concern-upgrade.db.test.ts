@@ -1,6 +1,6 @@
 import test from 'ava'
 import {serve} from '../../../support/app.ts'
-import {person} from '../../../support/people.ts'
+import {createTestPerson} from '../../../support/people.ts'
 import {openReleasedDatabase, upgradeTestDatabase} from '../../../support/released.ts'
 
 test('the upgrade hides existing matters from the people they mention, and existing handovers keep their first receipt date', async (t) => {
@@ -20,8 +20,8 @@ test('the upgrade hides existing matters from the people they mention, and exist
 
   const deps = await upgradeTestDatabase(db)
   const nobody = await serve(t, deps)
-  const governor = nobody.as((await person(deps, {roles: ['governor'], unitId: docket.unitId})).cookie)
-  const officer = nobody.as((await person(deps, {roles: ['centre-officer'], unitId: docket.unitId})).cookie)
+  const governor = nobody.as((await createTestPerson(deps, {roles: ['governor'], unitId: docket.unitId})).cookie)
+  const officer = nobody.as((await createTestPerson(deps, {roles: ['centre-officer'], unitId: docket.unitId})).cookie)
   const pages = [bribe, unsorted, plain].map((id) => `/damrongtham/matters/${id}`)
   const statuses = (who: typeof nobody) => Promise.all(pages.map(async (page) => (await who.get(page)).status))
   t.deepEqual(await statuses(governor), [404, 404, 200])

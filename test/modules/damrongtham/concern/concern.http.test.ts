@@ -8,7 +8,7 @@ import type {Client} from '../../../support/app.ts'
 import {referralLetterInput, setUpReferralOffice} from '../../../support/damrongtham/links.ts'
 import {setUpPetitionPortals} from '../../../support/damrongtham/petitions.ts'
 import {quick} from '../../../support/marks.ts'
-import {person} from '../../../support/people.ts'
+import {createTestPerson} from '../../../support/people.ts'
 
 const entry = '/damrongtham/matters/new'
 const bribe = {what: 'รับเงินสองแสนจากผู้รับเหมา', channel: 'มาด้วยตนเอง', nature: 'complaint', petitionerKind: 'unnamed'}
@@ -27,7 +27,7 @@ async function office(t: ExecutionContext) {
     return at(answer.json().id)
   }
   async function called(name: string, roles: Role[], unitId = province) {
-    const {cookie, accountId} = await person(deps, {name, roles, unitId})
+    const {cookie, accountId} = await createTestPerson(deps, {name, roles, unitId})
     return {client: nobody.as(cookie), accountId}
   }
   async function standIn(post: Office, roles: Role[] = []) {

@@ -6,8 +6,8 @@ import type {NewMatter} from '#modules/damrongtham/matter/matter.actions.ts'
 import type {PetitionerIdentity} from '#modules/damrongtham/matter/petitioner.ts'
 import {insertTestCommittee} from '../../../support/committee/committees.ts'
 import {postAcceptedForm} from '../../../support/committee/meetings.ts'
-import {centreOffice, samplePetitioner} from '../../../support/damrongtham/centre.ts'
-import {loadCounterDueDates, serveCentreOfficeOnDate} from '../../../support/damrongtham/counter.ts'
+import {samplePetitioner, setUpDamrongthamCentre} from '../../../support/damrongtham/centre.ts'
+import {loadServiceCounterTaskDeadlines, serveCentreOfficeOnDate} from '../../../support/damrongtham/counter.ts'
 import {insertTestOfficial} from '../../../support/personnel/officials.ts'
 
 const sheet = {
@@ -29,7 +29,7 @@ async function dispute(
   entry: Partial<NewMatter> = {},
   identity: PetitionerIdentity = samplePetitioner,
 ) {
-  const office = await centreOffice(t)
+  const office = await setUpDamrongthamCentre(t)
   const matter = await office.matter({nature: 'consumer', ...entry}, identity)
   await matter.put({state: 'ours'})
   const at = `${matter.address}/consumer`
@@ -49,7 +49,7 @@ async function dispute(
       wrong: async (step: string, form: object) => Object.keys((await send(step, form)).json().error.fields),
       next: async () =>
         (await matter.page(officer)).next.flatMap(({name}: {name: string}) => name.match(/^consumer-(.*)/)?.[1] ?? []),
-      dues: () => loadCounterDueDates(deps, office, 'consumer.due.'),
+      dues: () => loadServiceCounterTaskDeadlines(deps, office, 'consumer.due.'),
       paper: async (name: string) => (await officer.get(`${at}/papers/${name}`)).text,
     }
   }
@@ -185,7 +185,7 @@ test('a dispute in mediation can neither be merged into another matter nor close
 })
 
 test('the demo data includes disputes with every outcome', async (t) => {
-  const {deps, matter, bySystem} = await centreOffice(t)
+  const {deps, matter, bySystem} = await setUpDamrongthamCentre(t)
   const all = []
   for (let count = 0; count < 6; count++) all.push(await matter({nature: 'consumer', receivedOn: '2026-12-01'}))
   for (const {put} of all) await put({state: 'ours'})

@@ -7,7 +7,7 @@ import {runJobs} from '#services/jobs'
 import {hashReceiptCode} from '#services/portal'
 import {createPhraseRedactor} from '#thai'
 import {up as indexOtherPhones} from '../../../../migrations/0108-other-phone.ts'
-import {centreOffice, samplePetitioner} from '../../../support/damrongtham/centre.ts'
+import {samplePetitioner, setUpDamrongthamCentre} from '../../../support/damrongtham/centre.ts'
 import {setUpReferralOffice} from '../../../support/damrongtham/links.ts'
 import {quick} from '../../../support/marks.ts'
 
@@ -23,7 +23,7 @@ const related = ({sections}: Page, wanted: string) =>
     .find(({name}) => name === wanted)?.items ?? []
 
 test('only the centre can reveal a petitioner, once per stated reason, and the audit trail records it', async (t) => {
-  const {deps, officer, governor, contact, matter} = await centreOffice(t)
+  const {deps, officer, governor, contact, matter} = await setUpDamrongthamCentre(t)
   const {address: path, put} = await matter({petitionerKind: 'secret'})
   const sent = {reason, submission: newId()}
   const refused = [
@@ -46,7 +46,7 @@ test('only the centre can reveal a petitioner, once per stated reason, and the a
 })
 
 test('a petitioner’s contact details are corrected without being shown, and only the head can lift secrecy', async (t) => {
-  const {deps, officer, head, matter} = await centreOffice(t)
+  const {deps, officer, head, matter} = await setUpDamrongthamCentre(t)
   const {address: path} = await matter({petitionerKind: 'secret'})
   t.notRegex((await officer.get(`${path}/contact`)).text, /บัวลา|0012/)
   const sent = {phone: '089-999-0000', erase: 'address', petitionerKind: 'person', reason, version: '1'}
@@ -66,7 +66,7 @@ test('a petitioner’s contact details are corrected without being shown, and on
 })
 
 test('a petitioner is found by either of two phone numbers, even if stored before the upgrade, until they are erased', async (t) => {
-  const {deps, officer, head, matter} = await centreOffice(t)
+  const {deps, officer, head, matter} = await setUpDamrongthamCentre(t)
   const {address: path} = await matter()
   const change = {petitionerKind: 'person', reason}
   await head.post(`${path}/contact`, {...change, phone: '089-999-0000, ๐๔๒ ๐๐๐ ๑๒๓', version: '1'})
@@ -87,7 +87,7 @@ test('a petitioner is found by either of two phone numbers, even if stored befor
 })
 
 test('a lost receipt code can be replaced, except for an anonymous petitioner', async (t) => {
-  const {deps, officer, matter} = await centreOffice(t)
+  const {deps, officer, matter} = await setUpDamrongthamCentre(t)
   const known = await matter()
   const unnamed = await matter({petitionerKind: 'unnamed'}, null)
   const {code} = (await officer.postJson(`${known.address}/code`, {reason})).json()
@@ -97,7 +97,7 @@ test('a lost receipt code can be replaced, except for an anonymous petitioner', 
 })
 
 test('forty matters from one person are preselected and merged at once, and one can be separated again', async (t) => {
-  const {officer, matter} = await centreOffice(t)
+  const {officer, matter} = await setUpDamrongthamCentre(t)
   const main = await matter()
   const second = await matter()
   for (let nth = 3; nth <= 40; nth++) await matter()
@@ -116,7 +116,7 @@ test('forty matters from one person are preselected and merged at once, and one 
 })
 
 test('merging is atomic and creates no chains or cycles', async (t) => {
-  const {officer, head, matter} = await centreOffice(t)
+  const {officer, head, matter} = await setUpDamrongthamCentre(t)
   const a = await matter()
   const b = await matter()
   const c = await matter()
@@ -133,7 +133,7 @@ test('merging is atomic and creates no chains or cycles', async (t) => {
 })
 
 test('a reference between two matters is shown on both, and a handed-over matter shows only its number', async (t) => {
-  const {officer, matter} = await centreOffice(t)
+  const {officer, matter} = await setUpDamrongthamCentre(t)
   const first = await matter()
   const sent = {
     what: 'เรื่องเดิมเงียบไป',
@@ -150,7 +150,7 @@ test('a reference between two matters is shown on both, and a handed-over matter
 })
 
 test('the head redacts a third party’s data in text, notes, merged matters and search, and removes a file', async (t) => {
-  const {deps, officer, head, matter, bySystem} = await centreOffice(t)
+  const {deps, officer, head, matter, bySystem} = await setUpDamrongthamCentre(t)
   const what = 'นายคำมี ใจเย็น โทร ๐๘๖-๑๑๑-๒๒๒๒ ป่วยติดเตียง'
   const main = await matter({title: 'คำมี ใจเย็น', what})
   const joined = await matter({what})

@@ -2,16 +2,16 @@ import test from 'ava'
 import {newId} from '#lib'
 import {calculateOfflineReceiptDate} from '#modules/damrongtham/entry/entry.ts'
 import {newReceiptCode} from '#services/portal'
-import {centreOffice, samplePetitioner} from '../../../support/damrongtham/centre.ts'
+import {samplePetitioner, setUpDamrongthamCentre} from '../../../support/damrongtham/centre.ts'
 import {quick} from '../../../support/marks.ts'
 
 const entry = '/damrongtham/matters/new'
 const least = {what: 'ไฟถนนดับทั้งสาย', channel: 'มาด้วยตนเอง', nature: 'complaint', petitionerKind: 'person'}
-type Office = Awaited<ReturnType<typeof centreOffice>>
+type Office = Awaited<ReturnType<typeof setUpDamrongthamCentre>>
 const rowsOf = ({deps}: Office) => deps.db.selectFrom('matter').selectAll().orderBy('id').execute()
 
 test('a matter can be registered with text alone: it is anonymous, and the centre’s page flags the missing location', async (t) => {
-  const office = await centreOffice(t)
+  const office = await setUpDamrongthamCentre(t)
   const {officer} = office
   t.is((await officer.get(entry)).status, 200)
   const receipt = await officer.post(entry, {...least, what: `${'ไฟถนนดับ'.repeat(20)}\nมาสามเดือน`})
@@ -27,7 +27,7 @@ test('a matter can be registered with text alone: it is anonymous, and the centr
 })
 
 test('all validation errors are shown at once, and nothing is registered', async (t) => {
-  const office = await centreOffice(t)
+  const office = await setUpDamrongthamCentre(t)
   const wrong = {what: '', petitionerKind: 'secret', mayShare: 'yes', replyWay: 'phone', place: 'ลอนดอน', email: 'x'}
   const sent = {...least, ...wrong, receivedOn: '16/1/2570', about: '9/2570', name: 'นายลับ เฉพาะ'}
   const {error} = (await office.officer.postJson(entry, sent)).json()
@@ -39,7 +39,7 @@ test('all validation errors are shown at once, and nothing is registered', async
 })
 
 test('a matter that is sent again is registered once, whoever sends it and however late', async (t) => {
-  const office = await centreOffice(t)
+  const office = await setUpDamrongthamCentre(t)
   const {officer, head, deps} = office
   const sent = {...least, ...samplePetitioner, submission: newId(), code: newReceiptCode(), waited: 3 * 86_400}
   const answers = await Promise.all([officer.postJson(entry, sent), officer.postJson(entry, sent)])
@@ -63,7 +63,7 @@ quick(test)('a matter entered before midnight and submitted after midnight keeps
 })
 
 test('looking up a person’s matters is recorded in the audit trail and never returns secret or handed-over matters', async (t) => {
-  const {officer, governor, matter, deps} = await centreOffice(t)
+  const {officer, governor, matter, deps} = await setUpDamrongthamCentre(t)
   const open = await matter()
   await matter({petitionerKind: 'secret', what: 'มีบ่อนท้ายหมู่บ้าน', title: 'บ่อน', topic: 'บ่อนการพนัน'})
   await (await matter()).put({state: 'handed-over'})
@@ -86,7 +86,7 @@ test('looking up a person’s matters is recorded in the audit trail and never r
 })
 
 test('a correction keeps the former text, and a stale second tab gets a conflict', async (t) => {
-  const {officer, head, matter} = await centreOffice(t)
+  const {officer, head, matter} = await setUpDamrongthamCentre(t)
   const {address: path, page} = await matter({channel: 'ช่องทางที่เลิกใช้'})
   const sent = {...least, channel: 'ช่องทางที่เลิกใช้', place: 'หนองสูง ภูวง', receivedOn: '5/1/2570', version: '1'}
   const refused = await officer.postJson(`${path}/correction`, {...sent, receivedOn: '30/9/2569', about: '1/70'})

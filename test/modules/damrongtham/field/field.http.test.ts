@@ -5,11 +5,11 @@ import {docketPath} from '#modules/integrity/docket/docket.ts'
 import type {Client} from '../../../support/app.ts'
 import {insertTestCommittee, insertTestMember} from '../../../support/committee/committees.ts'
 import {postAcceptedForm} from '../../../support/committee/meetings.ts'
-import {centreOffice} from '../../../support/damrongtham/centre.ts'
+import {setUpDamrongthamCentre} from '../../../support/damrongtham/centre.ts'
 import {readWordXml} from '../../../support/formats/word.ts'
 import {htmlProblems} from '../../../support/html.ts'
 import {quick} from '../../../support/marks.ts'
-import {person} from '../../../support/people.ts'
+import {createTestPerson} from '../../../support/people.ts'
 import {insertTestOfficial} from '../../../support/personnel/officials.ts'
 import {sampleFileBytes} from '../../../support/services/files.ts'
 import {buildNamedPdfUpload, isStoredPlain} from '../../../support/services/stored-files.ts'
@@ -32,7 +32,7 @@ quick(test)(
 )
 
 test('a site visit is recorded with pictures, corrected and printed, and a stale second tab cannot overwrite it', async (t) => {
-  const {deps, officer, governor, contact, matter} = await centreOffice(t)
+  const {deps, officer, governor, contact, matter} = await setUpDamrongthamCentre(t)
   const {address: path, page, put} = await matter()
   const add = `${path}/visits/new`
   t.deepEqual(await htmlProblems((await officer.get(add)).text), [])
@@ -59,7 +59,7 @@ test('a site visit is recorded with pictures, corrected and printed, and a stale
 })
 
 test('redacting a third party’s data also covers site visits', async (t) => {
-  const {head, matter} = await centreOffice(t)
+  const {head, matter} = await setUpDamrongthamCentre(t)
   const {address: path} = await matter()
   await postAcceptedForm(t, head, `${path}/visits/new`, {...visit, found: 'นายสมปอง ทองดี ป่วยติดเตียง'})
   await postAcceptedForm(t, head, `${path}/hiding`, {phrases: 'สมปอง ทองดี', reason: 'เจ้าของข้อมูลขอ'})
@@ -68,7 +68,7 @@ test('redacting a third party’s data also covers site visits', async (t) => {
 
 /** Sets up a matter that was proposed to a fact-finding committee, which meets today. */
 async function offered(t: ExecutionContext) {
-  const office = await centreOffice(t)
+  const office = await setUpDamrongthamCentre(t)
   const {deps, province, officer} = office
   const one = await office.matter({title: 'นางบัวลาร้องเรื่องถนน', what: 'นางบัวลา ผาสุข แจ้งว่าถนนขาด'})
   const committeeId = await insertTestCommittee(deps, province, {kind: 'fact-finding'})
@@ -140,7 +140,7 @@ test('a secretary whom a matter concerns loses access to its agenda proposal or 
 })
 
 test('a matter that concerns someone is proposed to a committee as secret, with that person’s name', async (t) => {
-  const {deps, province, officer, matter} = await centreOffice(t)
+  const {deps, province, officer, matter} = await setUpDamrongthamCentre(t)
   const {id, address: path} = await matter()
   await postAcceptedForm(t, officer, `${path}/concern`, {named: 'governor', version: '1'})
   const committeeId = await insertTestCommittee(deps, province, {kind: 'fact-finding'})
@@ -210,7 +210,7 @@ test('redaction covers a matter’s pending agenda item, and withdrawing the mat
 })
 
 test('a matter’s site visits move to the HR docket on handover', async (t) => {
-  const {deps, officer, as, matter} = await centreOffice(t)
+  const {deps, officer, as, matter} = await setUpDamrongthamCentre(t)
   const hr = await as('hr-head')
   const {address: path} = await matter()
   await officer.upload(`${path}/visits/new`, visit, picture)
@@ -229,7 +229,7 @@ test('a secretary cannot add a matter to the agenda if it concerns another posit
   const {deps, officer, address: path, province} = await offered(t)
   const offer = await deps.db.selectFrom('agendaOffer').selectAll().executeTakeFirstOrThrow()
   const mayPlace = async () => {
-    const {caller} = await person(deps, {roles: ['committee-secretary', 'head-of-office'], unitId: province})
+    const {caller} = await createTestPerson(deps, {roles: ['committee-secretary', 'head-of-office'], unitId: province})
     return can(caller.ability, 'place', 'AgendaOffer', offer)
   }
   t.true(await mayPlace())
@@ -249,12 +249,12 @@ test('a secretary who later takes up a position that is barred from a petition c
   await postAcceptedForm(t, officer, `${path}/concern`, {named: 'head-of-office', version: '1'})
   const pages = [item, '/resolutions']
   t.deepEqual(await traces(secretary, pages), pages)
-  const {cookie} = await person(deps, {roles: ['committee-secretary', 'head-of-office'], unitId: province})
+  const {cookie} = await createTestPerson(deps, {roles: ['committee-secretary', 'head-of-office'], unitId: province})
   t.deepEqual(await traces(secretary.as(cookie), pages), [])
 })
 
 test('the note for a committee cannot name the petitioner of a merged matter', async (t) => {
-  const {deps, province, officer, matter} = await centreOffice(t)
+  const {deps, province, officer, matter} = await setUpDamrongthamCentre(t)
   const lead = await matter()
   const joined = await matter({}, {name: 'นายสมปอง ทองดี', address: null, phone: null, email: null})
   await joined.put({state: 'joined', joinedToId: lead.id})

@@ -7,7 +7,7 @@ import type {Client} from '../../../support/app.ts'
 import {samplePetitioner} from '../../../support/damrongtham/centre.ts'
 import {referralLetterInput, setUpReferralOffice} from '../../../support/damrongtham/links.ts'
 import {readWordXml} from '../../../support/formats/word.ts'
-import {person} from '../../../support/people.ts'
+import {createTestPerson} from '../../../support/people.ts'
 import {listUnlabelledEventFields} from '../../../support/readable.ts'
 import {sampleFileBytes} from '../../../support/services/files.ts'
 import {createApiClient} from '../../../support/services/tokens.ts'
@@ -198,7 +198,7 @@ test('all errors in a referral or a report are shown at once, and a conflicting 
 test('`recordReferralEntry` rejects an answer from a user with read-only access to the referral', async (t) => {
   const {deps, province, sorted} = await setUpReferralOffice(t)
   const {id} = await (await sorted()).sent()
-  const {caller} = await person(deps, {roles: ['governor'], unitId: province})
+  const {caller} = await createTestPerson(deps, {roles: ['governor'], unitId: province})
   const input = parseFields(referralEntryFields, labels)
   const answering = transact(deps, caller, (tx) =>
     recordReferralEntry(tx, deps, {id, name: 'answer', version: null}, input),

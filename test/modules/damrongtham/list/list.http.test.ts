@@ -1,12 +1,12 @@
 import test from 'ava'
-import {centreOffice} from '../../../support/damrongtham/centre.ts'
+import {setUpDamrongthamCentre} from '../../../support/damrongtham/centre.ts'
 import {countQueries} from '../../../support/queries.ts'
 
 const list = '/damrongtham/matters'
 const numbers = (items: {number: string}[]) => items.map(({number}) => Number.parseInt(number, 10))
 
 test('matters are found by partial text, number and filters, but a handed-over matter only by number and status', async (t) => {
-  const {officer, governor, matter} = await centreOffice(t)
+  const {officer, governor, matter} = await setUpDamrongthamCentre(t)
   await matter()
   await matter({title: 'หนี้นอกระบบร้อยละ 20', what: 'ดอกเบี้ย 20%', topic: 'หนี้สิน', district: null, subdistrict: null})
   await (await matter({title: 'ปลัดเรียกเงินค่าถนน'})).put({state: 'handed-over', toldOn: '2027-01-08'})
@@ -35,7 +35,7 @@ test('matters are found by partial text, number and filters, but a handed-over m
 })
 
 test('the centre’s page lists urgent and oldest matters first, the list is paged, and neither runs more queries for more matters', async (t) => {
-  const {deps, officer, matter} = await centreOffice(t)
+  const {deps, officer, matter} = await setUpDamrongthamCentre(t)
   await matter()
   const queries = countQueries(deps)
   async function asked() {

@@ -1,10 +1,10 @@
 import test from 'ava'
-import {centreOffice} from '../../../support/damrongtham/centre.ts'
+import {setUpDamrongthamCentre} from '../../../support/damrongtham/centre.ts'
 import {docketCorrectionReason, postDocketCorrection} from '../../../support/integrity/docket-corrections.ts'
 import {readOpenAlerts} from '../../../support/services/alerts.ts'
 
 test('redacting text and withdrawing a matter alert the centre’s superiors, except those whom the matter concerns', async (t) => {
-  const {matter, head, chief, governor} = await centreOffice(t)
+  const {matter, head, chief, governor} = await setUpDamrongthamCentre(t)
   const {address} = await matter()
   t.is((await postDocketCorrection(head, `${address}/concern`, {named: 'head-of-office'})).status, 200)
   t.is((await head.post(`${address}/hiding`, {phrases: 'รถรับส่งนักเรียน', reason: docketCorrectionReason})).status, 303)

@@ -1,15 +1,15 @@
 import test from 'ava'
-import {centreOffice, samplePetitioner} from '../../../support/damrongtham/centre.ts'
+import {samplePetitioner, setUpDamrongthamCentre} from '../../../support/damrongtham/centre.ts'
 
 test('matters are numbered within their fiscal year, even when registered concurrently', async (t) => {
-  const {matter} = await centreOffice(t)
+  const {matter} = await setUpDamrongthamCentre(t)
   const all = await Promise.all([matter(), matter(), matter({receivedOn: '2026-09-30'})])
   const numbers = await Promise.all(all.map(async ({page}) => (await page()).number))
   t.deepEqual(numbers.sort(), ['1/2569', '1/2570', '2/2570'])
 })
 
 test('only the centre and its superiors can read a matter, and its petitioner is not stored in plain text', async (t) => {
-  const {deps, head, officer, governor, chief, contact, as, matter} = await centreOffice(t)
+  const {deps, head, officer, governor, chief, contact, as, matter} = await setUpDamrongthamCentre(t)
   const {address: path} = await matter()
   const people = [head, officer, governor, chief, contact, await as('hr-head'), await as('auditor')]
   const statuses = await Promise.all(people.map(async (who) => (await who.get(path)).status))

@@ -2,7 +2,7 @@ import test from 'ava'
 import {newId} from '#lib'
 import {serviceCountFieldName} from '#modules/damrongtham/mobile/outing.ts'
 import {postAcceptedForm} from '../../../support/committee/meetings.ts'
-import {centreOffice} from '../../../support/damrongtham/centre.ts'
+import {setUpDamrongthamCentre} from '../../../support/damrongtham/centre.ts'
 import {htmlProblems} from '../../../support/html.ts'
 import {sampleFileBytes} from '../../../support/services/files.ts'
 
@@ -12,7 +12,7 @@ const health = serviceCountFieldName('สุขภาพ')
 const law = serviceCountFieldName('ให้คำปรึกษากฎหมาย')
 
 test('a mobile service day can be planned, postponed, cancelled and rescheduled, and takes no result before its date', async (t) => {
-  const {officer, governor, contact} = await centreOffice(t)
+  const {officer, governor, contact} = await setUpDamrongthamCentre(t)
   const wrong = await officer.postJson(`${mobile}/new`, {...plan, onDay: '15/1/2590', place: 'ลอนดอน', villages: ''})
   t.deepEqual(Object.keys(wrong.json().error.fields).sort(), ['onDay', 'place', 'villages'])
   const outing = await postAcceptedForm(t, officer, `${mobile}/new`, plan)
@@ -31,7 +31,7 @@ test('a mobile service day can be planned, postponed, cancelled and rescheduled,
 })
 
 test('the annual summary totals the people served on mobile service days, overall and by service', async (t) => {
-  const {officer} = await centreOffice(t)
+  const {officer} = await setUpDamrongthamCentre(t)
   const add = (onDay: string) => postAcceptedForm(t, officer, `${mobile}/new`, {...plan, onDay})
   const first = await add('1/10/2569')
   const second = await add('15/1/2570')
@@ -58,7 +58,7 @@ test('the annual summary totals the people served on mobile service days, overal
 })
 
 test('a matter is linked to its mobile service day once, is accepted even if that day is unknown, and is unlinked on handover to HR', async (t) => {
-  const {officer, matter} = await centreOffice(t)
+  const {officer, matter} = await setUpDamrongthamCentre(t)
   const outing = await postAcceptedForm(t, officer, `${mobile}/new`, plan)
   const id = outing.split('/').at(-1) ?? ''
   const taken = async () => (await officer.getJson(outing)).json().matters.map(({named}: {named: string}) => named)
@@ -77,7 +77,7 @@ test('a matter is linked to its mobile service day once, is accepted even if tha
 })
 
 test('the villages of a mobile service day can be corrected', async (t) => {
-  const {officer} = await centreOffice(t)
+  const {officer} = await setUpDamrongthamCentre(t)
   const outing = await postAcceptedForm(t, officer, `${mobile}/new`, plan)
   await postAcceptedForm(t, officer, `${outing}/edit`, {...plan, villages: 'บ้านนามน หมู่ 5', version: '1'})
   t.regex((await officer.get(mobile)).text, /บ้านนามน หมู่ 5/)

@@ -1,11 +1,11 @@
 import test, {type ExecutionContext} from 'ava'
 import {formatCellAsText, readSheets} from '#lib/sheets'
-import {centreOffice} from '../../../support/damrongtham/centre.ts'
+import {setUpDamrongthamCentre} from '../../../support/damrongtham/centre.ts'
 
 const path = '/damrongtham/outside'
 
 async function office(t: ExecutionContext) {
-  const centre = await centreOffice(t)
+  const centre = await setUpDamrongthamCentre(t)
   const {officer, deps} = centre
   const upload = (name: string, bytes: Uint8Array) => officer.upload(`${path}/import`, {}, {field: 'file', name, bytes})
   return {

@@ -6,8 +6,8 @@ import {currentRuleCatalogue} from '#modules/compliance/catalogue.ts'
 import {manualsPath, permitRequestsPath} from '#modules/damrongtham/permission/permission.ts'
 import {checkAndListRuleResults} from '../../../duties/scenarios.ts'
 import type {TestResponse} from '../../../support/app.ts'
-import {centreOffice} from '../../../support/damrongtham/centre.ts'
-import {loadCounterDueDates, serveCentreOfficeOnDate} from '../../../support/damrongtham/counter.ts'
+import {setUpDamrongthamCentre} from '../../../support/damrongtham/centre.ts'
+import {loadServiceCounterTaskDeadlines, serveCentreOfficeOnDate} from '../../../support/damrongtham/counter.ts'
 
 const manual = {
   title: 'ค้าของเก่า',
@@ -22,14 +22,14 @@ const applicant = {applicant: 'นายคำพอง ใจตรง', contac
 const wrong = (answer: TestResponse) => Object.keys(answer.json().error.fields)
 
 async function counter(t: ExecutionContext) {
-  const office = await centreOffice(t)
+  const office = await setUpDamrongthamCentre(t)
   const first = (await office.officer.post(`${manualsPath}/new`, manual)).location ?? ''
   const on = async (today: string) => {
     const {officer, deps} = await serveCentreOfficeOnDate(t, office, today)
     return {
       officer,
       deps,
-      dues: () => loadCounterDueDates(deps, office, 'permission.due.'),
+      dues: () => loadServiceCounterTaskDeadlines(deps, office, 'permission.due.'),
       async take(path: string, form: Record<string, string | string[]>) {
         t.is((await officer.get(path)).status, 200, path)
         const {status, location} = await officer.post(path, form)
@@ -90,7 +90,7 @@ test('when a rule counts working days, the task and the compliance result have t
   await runComplianceCheck(deps, {full: true})
   const results = await deps.db.selectFrom('ruleResult').select('dueOn').where('ruleId', '=', id).execute()
   t.deepEqual(results, [{dueOn: '2027-04-22'}], 'two weekends and Songkran lie between')
-  t.is((await loadCounterDueDates(deps, office, 'permission.due.')).delay, '2027-04-22')
+  t.is((await loadServiceCounterTaskDeadlines(deps, office, 'permission.due.')).delay, '2027-04-22')
 })
 
 test('one delay letter does not clear twelve weeks of missed explanations', async (t) => {
@@ -163,7 +163,7 @@ test('an application with missing documents can be returned only after the deadl
 })
 
 test('the demo data has open and ended permit applications, and one can be withdrawn', async (t) => {
-  const {deps, bySystem, officer} = await centreOffice(t)
+  const {deps, bySystem, officer} = await setUpDamrongthamCentre(t)
   await bySystem((tx) => seedPermitApplications(tx, deps))
   const listed = async (query = '') => (await officer.getJson(permitRequestsPath + query)).json().items
   const [latest, ...others] = await listed()

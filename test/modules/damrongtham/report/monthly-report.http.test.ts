@@ -1,7 +1,7 @@
 import test from 'ava'
 import {postAcceptedForm} from '../../../support/committee/meetings.ts'
 import {evaluateRuleOnDays, readStoredRuleResult} from '../../../support/compliance/rule-outcome.ts'
-import {centreOffice} from '../../../support/damrongtham/centre.ts'
+import {setUpDamrongthamCentre} from '../../../support/damrongtham/centre.ts'
 import {setRecordsBeginDate} from '../../../support/services/live.ts'
 
 const rule = 'interior/monthly-report-sent'
@@ -10,7 +10,7 @@ const sending = (month: string) => `/damrongtham/reports/sending?month=${month}`
 const sent = {sentOn: '5/11/2569', letterNumber: 'มห 1/1', version: '0'}
 
 test('a report is required for every month since record keeping began, and can be either issued in Mukda or recorded as sent on paper', async (t) => {
-  const {deps, officer, governor, contact, matter} = await centreOffice(t)
+  const {deps, officer, governor, contact, matter} = await setUpDamrongthamCentre(t)
   await matter({receivedOn: '2026-10-01'})
   await setRecordsBeginDate(deps, 'records.centre', '2026-10-15')
   const {outcome, mend} = await readStoredRuleResult(deps, officer, rule)
@@ -31,7 +31,7 @@ test('a report is required for every month since record keeping began, and can b
 })
 
 test('a report that falls due just after the records begin can be recorded from paper', async (t) => {
-  const {deps, officer} = await centreOffice(t)
+  const {deps, officer} = await setUpDamrongthamCentre(t)
   await setRecordsBeginDate(deps, 'records.centre', '2027-01-01')
   t.like(await readStoredRuleResult(deps, officer, rule), {outcome: 'breached', mend: paper('2026-12')})
   t.like((await officer.getJson('/damrongtham/reports?month=2026-12')).json().sending, [{href: paper('2026-12')}])
@@ -40,7 +40,7 @@ test('a report that falls due just after the records begin can be recorded from 
 })
 
 test('the centre can record a report sent on paper once per completed month, and can correct it', async (t) => {
-  const {officer, governor, matter} = await centreOffice(t)
+  const {officer, governor, matter} = await setUpDamrongthamCentre(t)
   await matter({receivedOn: '2026-10-01'})
   for (const sentOn of ['30/10/2569', '16/1/2570']) {
     const {error} = (await officer.postJson(paper('2026-10'), {sentOn})).json()

@@ -9,11 +9,11 @@ import type {MatterTable} from '#modules/damrongtham/matter/tables.ts'
 import {buildDistrictCounts, parseReportPeriod} from '#modules/damrongtham/report/report.ts'
 import {addDays} from '#thai'
 import {consoleCaller} from '../../../support/console.ts'
-import {centreOffice} from '../../../support/damrongtham/centre.ts'
+import {setUpDamrongthamCentre} from '../../../support/damrongtham/centre.ts'
 import {quick} from '../../../support/marks.ts'
 
 async function office(t: ExecutionContext) {
-  const centre = await centreOffice(t)
+  const centre = await setUpDamrongthamCentre(t)
   const caller = await consoleCaller(centre.deps)
   return {
     ...centre,

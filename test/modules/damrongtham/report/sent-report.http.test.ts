@@ -5,7 +5,7 @@ import {serve} from '../../../support/app.ts'
 import {submitAndConfirm} from '../../../support/damrongtham/centre-corrections.ts'
 import {setUpReferralOffice} from '../../../support/damrongtham/links.ts'
 import {htmlProblems} from '../../../support/html.ts'
-import {person} from '../../../support/people.ts'
+import {createTestPerson} from '../../../support/people.ts'
 import {openReleasedDatabase, upgradeTestDatabase} from '../../../support/released.ts'
 import {setRecordsBeginDate} from '../../../support/services/live.ts'
 
@@ -157,7 +157,7 @@ test('reminders from before the upgrade are archived without a number and marked
   )
   const [first] = reminders
   const {unitId} = await db.selectFrom('link').select('unitId').executeTakeFirstOrThrow()
-  const officer = (await serve(t, deps)).as((await person(deps, {roles: ['centre-officer'], unitId})).cookie)
+  const officer = (await serve(t, deps)).as((await createTestPerson(deps, {roles: ['centre-officer'], unitId})).cookie)
   t.regex(
     (await officer.get(`/damrongtham/links/${first?.linkId}/reminders/${first?.nth}`)).text,
     /ออกก่อนที่ระบบจะเริ่มออกเลขที่ให้/,

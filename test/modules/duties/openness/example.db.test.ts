@@ -4,11 +4,11 @@ import {findRootUnitId} from '#modules/compliance'
 import {loadOpennessComplianceFacts} from '#modules/duties/openness/index.ts'
 import {listPmqaIndicators} from '#modules/duties/pmqa/pmqa.page.ts'
 import {loadPmqaYearAndPrevious} from '#modules/duties/pmqa/pmqa.store.ts'
-import {exampleProvince, seeded} from '../../../support/example.ts'
+import {createSeededTestDeps, exampleProvince} from '../../../support/example.ts'
 import {readGeneratedReportLines} from '../../../support/services/live.ts'
 
 test('the example province has published all of last year’s items, and its audit results name no agency', async (t) => {
-  const deps = await seeded(t, exampleProvince)
+  const deps = await createSeededTestDeps(t, exampleProvince)
   const province = (await findRootUnitId(deps.db)) ?? ''
   t.deepEqual(await loadOpennessComplianceFacts(deps.db, province, 2569), {
     disclosureClosesOn: '2026-04-30',
@@ -24,7 +24,7 @@ test('the example province has published all of last year’s items, and its aud
 })
 
 test('the example province’s performance agreement has last year’s PMQA score, and accepts this year’s only in the last quarter', async (t) => {
-  const deps = await seeded(t, exampleProvince)
+  const deps = await createSeededTestDeps(t, exampleProvince)
   const [now, last] = await loadPmqaYearAndPrevious(deps.db, (await findRootUnitId(deps.db)) ?? '', 2570)
   if (!now || !last) return t.fail('two years')
   t.like(await listPmqaIndicators(deps, last, translator('th')), {

@@ -1,6 +1,6 @@
 import test from 'ava'
 import {changeSetting} from '#services/settings'
-import {centreOffice} from '../../../support/damrongtham/centre.ts'
+import {setUpDamrongthamCentre} from '../../../support/damrongtham/centre.ts'
 import {docketOffice} from '../../../support/integrity/dockets.ts'
 import {readGeneratedReportLines, setRecordsBeginDate} from '../../../support/services/live.ts'
 
@@ -38,7 +38,7 @@ test('the complaint procedure page states the legal deadline, and the channel pa
 })
 
 test('the centre’s handling times are medians of closed matters, and are withheld for small counts', async (t) => {
-  const office = await centreOffice(t)
+  const office = await setUpDamrongthamCentre(t)
   const ended = async (closedOn: string) =>
     (await office.matter({receivedOn: '2026-10-01'})).put({state: 'closed', toldOn: '2026-10-03', closedOn})
   for (const day of ['02', '05', '11', '21']) await ended(`2026-10-${day}`)

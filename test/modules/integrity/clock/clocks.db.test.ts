@@ -19,12 +19,12 @@ import {type DisciplineLaw, disciplineParameters, loadDisciplineLaw} from '#modu
 import {calculateSalaryCut} from '#modules/integrity/penalty/penalty.ts'
 import {buildDisciplinaryCaseFacts} from '#modules/integrity/rule-subject/case-facts.ts'
 import {buildAppealFacts, buildComplaintFacts, buildPenaltyFacts} from '#modules/integrity/rule-subject/facts.ts'
-import {shippedCalendar} from '#thai'
+import {buildDefaultHolidayCalendar} from '#thai'
 import {testDeps} from '../../../support/app.ts'
 import {type CaseScenario, generateCaseScenario} from '../deadline-scenarios.ts'
 
 const catalogue = loadBuiltInRuleCatalogue({modules})
-const calendar = shippedCalendar()
+const calendar = buildDefaultHolidayCalendar()
 
 async function shippedLaw(t: ExecutionContext): Promise<DisciplineLaw> {
   const deps = await testDeps(t)

@@ -6,7 +6,7 @@ import type {DocketStepDetails, InquiryMember} from '#modules/integrity/docket/d
 import {assignPersonToDocket} from '#modules/integrity/docket/guard.ts'
 import {lockDocket} from '#modules/integrity/docket/lock.ts'
 import {calculateDeemedServiceDate} from '#modules/integrity/step/serving.ts'
-import {shippedCalendar} from '#thai'
+import {buildDefaultHolidayCalendar} from '#thai'
 import type {Client} from '../../../support/app.ts'
 import {docketOffice} from '../../../support/integrity/dockets.ts'
 import {quick} from '../../../support/marks.ts'
@@ -174,7 +174,7 @@ quick(test)('an absence from 4 January is over 15 days on the 19th', async (t) =
     evaluateRule(loadBuiltInRuleCatalogue({modules}), 'civil-service/absence-over-15-days', {
       asOf,
       facts,
-      calendar: shippedCalendar(),
+      calendar: buildDefaultHolidayCalendar(),
     })
   t.like(await Promise.all([on('2027-01-18'), on('2027-01-19')]), [{outcome: 'not-applicable'}, {outcome: 'breached'}])
 })

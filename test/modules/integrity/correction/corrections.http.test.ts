@@ -11,7 +11,7 @@ import {
 } from '../../../support/integrity/docket-corrections.ts'
 import {docketOffice, listInvalidFields} from '../../../support/integrity/dockets.ts'
 import {chargeInput, setUpDisciplinaryInquiryOffice} from '../../../support/integrity/inquiries.ts'
-import {scan} from '../../../support/moving-in/case.ts'
+import {signedScanUpload} from '../../../support/moving-in/case.ts'
 import {
   appealRulingInput,
   offenceInput,
@@ -240,7 +240,7 @@ test('a correction requires permission, a reason and the latest version, and mus
   ])
   t.deepEqual(listInvalidFields(await postDocketCorrection(officer, path, {onDay: '18/12/2569'})), ['onDay'])
   t.deepEqual(listInvalidFields(await postDocketCorrection(officer, path, {wrongScans: files[0].id})), ['scans'])
-  await officer.upload(path, {...fields, wrongScans: files[0].id}, {...scan, name: 'ถูก.pdf'})
+  await officer.upload(path, {...fields, wrongScans: files[0].id}, {...signedScanUpload, name: 'ถูก.pdf'})
   t.deepEqual(
     (await latest('inquiry-ordered')).files.map(({name}: {name: string}) => name),
     ['ถูก.pdf'],
@@ -254,7 +254,7 @@ test('a correction requires permission, a reason and the latest version, and mus
     reason: docketCorrectionReason,
     version: '1',
   }
-  t.is((await officer.upload((await latest('grounds-decided')).correct, grounds, scan)).status, 409)
+  t.is((await officer.upload((await latest('grounds-decided')).correct, grounds, signedScanUpload)).status, 409)
 })
 
 test('an investigator cannot withdraw a step on which the case officer’s steps depend', async (t) => {
@@ -318,7 +318,7 @@ test('staff cannot edit text that a complainant wrote, and only the user who rev
 test('a correction deletes no evidence', async (t) => {
   const {chair, address, latest} = await underWay(t)
   const evidence = {onDay: '15/1/2570', item: 'บัญชี', from: 'ธนาคาร', form: 'copy'}
-  await chair.upload(`${address}/steps/new/evidence`, evidence, {...scan, field: 'files'})
+  await chair.upload(`${address}/steps/new/evidence`, evidence, {...signedScanUpload, field: 'files'})
   const {correct: path, files} = await latest('evidence')
   t.is((await postDocketCorrection(chair, path, {wrongScans: files[0].id})).status, 403)
 })

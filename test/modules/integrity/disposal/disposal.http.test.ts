@@ -1,5 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
-import {awaitPendingAccessRecords, type Deps, transact} from '#core'
+import {awaitPendingAccessLogWrites, type Deps, transact} from '#core'
 import {newId} from '#lib'
 import {runComplianceCheck} from '#modules/compliance'
 import {destroyDockets} from '#modules/integrity/disposal/disposable.store.ts'
@@ -15,10 +15,10 @@ import {subcommitteeOffice} from '../../../support/committee/subcommittee.ts'
 import {consoleCaller} from '../../../support/console.ts'
 import {namedPetitionerInput, setUpPetitionPortals} from '../../../support/damrongtham/petitions.ts'
 import {onceOf} from '../../../support/database.ts'
-import {exampleProvince, seeded} from '../../../support/example.ts'
+import {createSeededTestDeps, exampleProvince} from '../../../support/example.ts'
 import {listTablesWithColumns} from '../../../support/formats/tables.ts'
 import {htmlProblems} from '../../../support/html.ts'
-import {type Colleague, docketOffice} from '../../../support/integrity/dockets.ts'
+import {docketOffice, type TestOfficialClient} from '../../../support/integrity/dockets.ts'
 import {listBrokenPages} from '../../../support/page-faults.ts'
 import {signedInClient} from '../../../support/people.ts'
 import {createRecordDisposalActions, privacyRootPath} from '../../../support/privacy/disposals.ts'
@@ -89,7 +89,7 @@ test('destroying a docket deletes its complainant, files, documents and merged d
   const {id, reference} = await deps.db.selectFrom('docket').selectAll().executeTakeFirstOrThrow()
   const {code} = (await nobody.postJson('/report', {...texts, ...writer, what: `${word} อีก`})).json()
   const second = await deps.db.selectFrom('docket').selectAll().where('id', '<>', id).executeTakeFirstOrThrow()
-  const post = async (who: Colleague, path: string, fields: object) => {
+  const post = async (who: TestOfficialClient, path: string, fields: object) => {
     const {status, text} = await who.postJson(path, {onDay: deps.clock.today(), ...fields})
     t.true(status < 400, `${path}: ${text}`)
   }
@@ -122,7 +122,7 @@ test('destroying a docket deletes its complainant, files, documents and merged d
   const figures = () =>
     Promise.all(['own', 'public'].map(async (is) => (await head.getJson(`${statistics}&edition=${is}`)).json().tables))
   const statistics = '/integrity/statistics?year=2570'
-  await awaitPendingAccessRecords()
+  await awaitPendingAccessLogWrites()
   const counted = await figures()
   const beside = await findRowsContaining(deps, neighbour.id)
   t.truthy(counted[0])
@@ -163,7 +163,7 @@ test('destroying a case keeps its orders, personnel file entry and committee res
   const office = await subcommitteeOffice(t)
   const {deps, head, officer, accused, secretary, members, reported, meeting, colleague} = office
   const {id, address: path, take, put, page, accusedIds} = await reported({title: word, what: word})
-  const member = members[1] as Colleague
+  const member = members[1] as TestOfficialClient
   await take('sent-to-committee', {to: 'province', words: word})
   const held = await meeting()
   const item = await held.place()
@@ -253,7 +253,8 @@ test('a case is left off records disposal lists while its accused has, or is due
   const acting = await colleague('รักษา การแทน')
   const recalled = await colleague('ถอน คืนแล้ว')
   const coming = await colleague('จะมา ภายหลัง', ['deputy-governor'])
-  const grantOf = ({accountId}: Colleague) => deps.db.updateTable('roleGrant').where('accountId', '=', accountId)
+  const grantOf = ({accountId}: TestOfficialClient) =>
+    deps.db.updateTable('roleGrant').where('accountId', '=', accountId)
   await grantOf(auditor).set({toDay: runOut}).execute()
   await grantOf(coming).set({fromDay: '2038-01-01'}).execute()
   const order = {orderNumber: '1/2570', orderedOn: '2027-01-01', fromDay: '2027-01-01', awaitsSecond: 0, version: 1}
@@ -373,7 +374,7 @@ for (const why of ['person', 'kind', 'period'] as const)
 
 test('destroying the example province’s dockets keeps their statistics and none of their text', async (t) => {
   t.timeout(240_000)
-  const deps = await seeded(t, exampleProvince)
+  const deps = await createSeededTestDeps(t, exampleProvince)
   const {db} = deps
   const figures = () =>
     Promise.all(

@@ -14,7 +14,7 @@ import {
   findExistenceLeaks,
   findSecretsInPages,
   loadRowIdsByTable,
-  type Outsiders,
+  type OutsiderClientsByName,
   type RowIdsByTable,
   snapshotAllPages,
 } from '../../../support/traces.ts'
@@ -77,7 +77,7 @@ async function outsidersOf(t: ExecutionContext, office: Office) {
   t.is((await keeper.post(`/personnel/officials/${head.officialId}/entries/family`, entry)).status, 303)
   const admin = await colleague('แอด ระบบ', ['administrator'])
   const unserved = await colleague('ยัง ไม่รู้ตัว')
-  const all: Outsiders = {head, kin, named, admin, unserved, nobody, stranger: await colleague('คน ทั่วไป')}
+  const all: OutsiderClientsByName = {head, kin, named, admin, unserved, nobody, stranger: await colleague('คน ทั่วไป')}
   const tried: Role[] = [...together.flat(), 'hr-head', 'head-of-office', 'administrator', 'governor']
   for (const held of [...together, roles.filter((role) => !tried.includes(role))])
     all[String(held)] = await colleague(`ผู้ ${held[0]}`, held)

@@ -6,7 +6,7 @@ import {
   type DocketPage,
   findDocketFormUrl,
   findDocketPeoplePanel,
-  planDocketGuardJob,
+  scheduleDocketGuardJob,
   setCurrentDay,
 } from '../../../support/secrecy.ts'
 
@@ -93,7 +93,7 @@ test('an authorised reader has read-only access until their end date', async (t)
   setCurrentDay(deps, '2027-01-16')
   t.is(await statusOf(auditor, path), 404, 'before any job has run')
   t.is(findDocketPeoplePanel(await page()).duties.length, 1)
-  await planDocketGuardJob(deps)
+  await scheduleDocketGuardJob(deps)
   await runJobs(deps)
   t.like((await page()).history[0], {what: 'พ้นจากหน้าที่ในเรื่องร้องเรียน'})
 })

@@ -7,7 +7,7 @@ import {changeSetting} from '#services/settings'
 import {consoleCaller} from '../../../support/console.ts'
 import {setUpComplaintPortal} from '../../../support/integrity/complaints.ts'
 import {docketCorrectionReason} from '../../../support/integrity/docket-corrections.ts'
-import type {Colleague} from '../../../support/integrity/dockets.ts'
+import type {TestOfficialClient} from '../../../support/integrity/dockets.ts'
 import {disablePermissionReplay} from '../../../support/replay.ts'
 import {readOpenAlerts, readOpenAlertTexts} from '../../../support/services/alerts.ts'
 
@@ -19,7 +19,7 @@ async function smallOffice(t: ExecutionContext) {
   const office = await setUpComplaintPortal(t)
   const {deps, colleague, chief, governor, officer} = office
   disablePermissionReplay(deps)
-  const set = ({accountId}: Colleague, changes: {closedAt?: string | null; lastSignInAt?: null}) =>
+  const set = ({accountId}: TestOfficialClient, changes: {closedAt?: string | null; lastSignInAt?: null}) =>
     deps.db.updateTable('account').set(changes).where('id', '=', accountId).execute()
   for (const who of [chief, governor, officer]) await set(who, {closedAt: deps.clock.now()})
   const admin = await colleague('แอด ระบบ', ['administrator'])
@@ -87,7 +87,7 @@ test('an account that has never signed in does not count as an alternative case 
 test('appointing another backup case manager, or granting a role that takes a case away from the backup manager, raises an alert', async (t) => {
   const {deps, province, report, colleague, head, accused} = await smallOffice(t)
   const scope = {scopeKind: 'unit', scopeId: province, fromDay: '2027-01-01', toDay: null, reason: null} as const
-  const grant = async ({accountId}: Colleague, role: 'chief-auditor' | 'deputy-governor') =>
+  const grant = async ({accountId}: TestOfficialClient, role: 'chief-auditor' | 'deputy-governor') =>
     transact(deps, await consoleCaller(deps), (tx) =>
       writeGrant(tx, accountId, {role, ...scope}, {awaitsSecond: 0, waived: null}),
     )

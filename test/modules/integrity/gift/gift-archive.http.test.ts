@@ -1,11 +1,11 @@
 import test, {type ExecutionContext} from 'ava'
-import {originalPath} from '#services/documents'
+import {signedOriginalPath} from '#services/documents'
 import {docketOffice} from '../../../support/integrity/dockets.ts'
-import {scan} from '../../../support/moving-in/case.ts'
+import {signedScanUpload} from '../../../support/moving-in/case.ts'
 import {submitWithReason} from '../../../support/retype.ts'
 import {printedText} from '../../../support/services/wording.ts'
 
-const original = {...scan, field: 'scan'}
+const original = {...signedScanUpload, field: 'scan'}
 
 async function reportedGift(t: ExecutionContext, by: 'head' | 'governor' = 'head') {
   const office = await docketOffice(t)
@@ -37,7 +37,7 @@ test('recording a gift ruling that was signed on paper archives the report with 
 test('after an on-screen ruling, HR staff record the number, date and scan, except for their own gift', async (t) => {
   const {head, officer, governor, path, print} = await reportedGift(t)
   await submitWithReason(governor, `${path}/decision`, {ruling: 'returned'})
-  const form = originalPath('gift-memorandum', path.split('/').at(-1) ?? '', 1)
+  const form = signedOriginalPath('gift-memorandum', path.split('/').at(-1) ?? '', 1)
   const numbered = {letter: 'มห 0017/37', signedOn: '14/1/2570', version: '0'}
   t.is((await head.upload(form, numbered, original)).status, 403)
   t.is((await officer.upload(form, numbered, original)).status, 303)

@@ -1,6 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
 import {fixedDateClock} from '#lib'
-import {isDesignatedPosition} from '#modules/integrity/interest/interest.ts'
+import {isNaccDesignatedPosition} from '#modules/integrity/interest/interest.ts'
 import {recordOrder} from '#modules/personnel/order/draft/draft.actions.ts'
 import {applyOrder} from '#modules/personnel/order/effect/effect.actions.ts'
 import {addOrderLine} from '#modules/personnel/order/line/line.actions.ts'
@@ -57,7 +57,7 @@ quick(test)(
     const held = {post: 'รองผู้ว่าราชการจังหวัด บริหารต้น', positionType: 'บริหาร', positionLevel: 'ต้น'}
     const lines = ['บริหาร', 'บริหาร ต้น', 'บริหารระดับต้น', 'รองผู้ว่า', 'บริหาร สูง', 'ผู้ว่าราชการจังหวัด']
     t.deepEqual(
-      lines.filter((line) => isDesignatedPosition(held, [line])),
+      lines.filter((line) => isNaccDesignatedPosition(held, [line])),
       lines.slice(0, 4),
     )
   },

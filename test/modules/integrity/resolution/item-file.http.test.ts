@@ -1,5 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
-import {awaitPendingAccessRecords} from '#core'
+import {awaitPendingAccessLogWrites} from '#core'
 import {addDocketBar} from '#modules/integrity/docket/guard.ts'
 import {lockDocket} from '#modules/integrity/docket/lock.ts'
 import {buildStepContext, type NewStep, writeStep} from '#modules/integrity/step/step-write.ts'
@@ -7,8 +7,8 @@ import type {Client} from '../../../support/app.ts'
 import {postAcceptedForm} from '../../../support/committee/meetings.ts'
 import {subcommitteeOffice} from '../../../support/committee/subcommittee.ts'
 import {unescapeTemplateHtml} from '../../../support/html.ts'
-import type {Colleague} from '../../../support/integrity/dockets.ts'
-import {person} from '../../../support/people.ts'
+import type {TestOfficialClient} from '../../../support/integrity/dockets.ts'
+import {createTestPerson} from '../../../support/people.ts'
 import {disablePermissionReplay} from '../../../support/replay.ts'
 import {takeOverAccount} from '../../../support/secrecy.ts'
 
@@ -19,11 +19,11 @@ const statuses = (people: Client[], path: string) =>
 
 async function office(t: ExecutionContext) {
   const made = await subcommitteeOffice(t)
-  const bar = (id: string, who: Colleague) =>
+  const bar = (id: string, who: TestOfficialClient) =>
     made.bySystem(async (tx) => addDocketBar(tx, (await lockDocket(tx, id)).docket, who, 'named'))
   return {...made, bar, members: made.members as [Seated, Seated, Seated, Seated, Seated]}
 }
-type Seated = Colleague & {memberId: string}
+type Seated = TestOfficialClient & {memberId: string}
 
 test('members can read the case bundle from the invitation until the end of each meeting that has the item', async (t) => {
   const {reported, meeting, members, secretary, colleague, accused, head, bySystem, deps} = await office(t)
@@ -60,7 +60,7 @@ test('members can read the case bundle from the invitation until the end of each
     for (const link of [`${file}/files/${step.files[0].id}`, step.files[0].href, `${file}/steps/${step.id}/paper`])
       t.is((await member.get(link)).status, 404, link)
   t.is((await member.get(docket.address)).status, 404)
-  await awaitPendingAccessRecords()
+  await awaitPendingAccessLogWrites()
   const views = await deps.db
     .selectFrom('event')
     .select('id')
@@ -188,7 +188,7 @@ test('a case against the committee’s secretary is put on the agenda from the c
 
 test('after a member’s password is set through a link, the account cannot read the case bundle until the case manager confirms it', async (t) => {
   const {reported, meeting, members, head, officer, nobody, deps} = await office(t)
-  const admin = nobody.as((await person(deps, {roles: ['administrator']})).cookie)
+  const admin = nobody.as((await createTestPerson(deps, {roles: ['administrator']})).cookie)
   const docket = await reported({title: 'นางสมศรี ถูกเรียกเงิน'})
   await docket.take('sent-to-committee', covering)
   const called = await meeting()

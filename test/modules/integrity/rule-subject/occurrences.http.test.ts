@@ -8,12 +8,12 @@ import {
   expulsionCaseSteps,
   inquiryAppointmentSteps,
   inquiryCommitteeInput,
-  minorGroundsSteps,
+  minorOffenceCaseSteps,
   objectionCaseStep,
   quashingCaseStep,
   screeningCaseStep,
   seriousGroundsSteps,
-  seriousReportStep,
+  seriousOffenceInquiryReportStep,
   setUpCaseSignedOnPaper,
 } from '../../../support/integrity/paper-case.ts'
 import {reprimandInput, suspensionInput} from '../../../support/services/disciplinary-decisions.ts'
@@ -47,7 +47,7 @@ test('appointing a new inquiry committee keeps the breaches for the first commit
 })
 
 test('restarting disciplinary proceedings keeps the breach for the original late penalty, which links to the form that corrects that penalty', async (t) => {
-  const {deps, record, owner, page} = await setUpCaseSignedOnPaper(t, [...minorGroundsSteps, confessionCaseStep])
+  const {deps, record, owner, page} = await setUpCaseSignedOnPaper(t, [...minorOffenceCaseSteps, confessionCaseStep])
   await record([['penalty-ordered', reprimandInput]], '2026-12-18')
   const {correct} = (await page()).steps[0]
   await record([['appealed'], quashingCaseStep, ['penalty-cancelled'], ['anew', {as: 'minor'}]], '2027-01-10')
@@ -68,7 +68,13 @@ test('required letters that were never sent remain outstanding after the case is
   const {deps, record} = await setUpCaseSignedOnPaper(t, [...inquiry, ...buildHearingSteps(), extension, extension])
   setToday(deps, '2027-05-10')
   await record(
-    [seriousReportStep, ...expulsionCaseSteps, ['penalty-served', {way: 'hand'}], ['reported-up'], ['closed']],
+    [
+      seriousOffenceInquiryReportStep,
+      ...expulsionCaseSteps,
+      ['penalty-served', {way: 'hand'}],
+      ['reported-up'],
+      ['closed'],
+    ],
     '2027-05-03',
   )
   for (const [rule, kind] of [

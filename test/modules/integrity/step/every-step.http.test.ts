@@ -12,7 +12,7 @@ import {
 import {setUpDisciplinaryInquiryOffice} from '../../../support/integrity/inquiries.ts'
 import {caseStepScenarios, resolveWildcardAnswers} from '../../../support/integrity/step-stories.ts'
 import {quick} from '../../../support/marks.ts'
-import {scan, signer} from '../../../support/moving-in/case.ts'
+import {signedScanUpload, testSignerName} from '../../../support/moving-in/case.ts'
 
 const otherWay: Partial<Record<DocketStepName, string>> = {
   'taken-over': 'Its days are corrected with the receipt of the docket.',
@@ -75,9 +75,9 @@ for (const [name, story] of Object.entries(caseStepScenarios))
           onDay: `${Math.ceil((at + 1) / 2)}/11/2569`,
           letter: `${at + 1}/2569`,
           words: 'ตามเอกสาร',
-          signer,
+          signer: testSignerName,
         }
-        const file = {...scan, field: findDocketStepKind(kind)?.signed ? 'scans' : 'files'}
+        const file = {...signedScanUpload, field: findDocketStepKind(kind)?.signed ? 'scans' : 'files'}
         const answer = await officer.upload(
           path,
           {

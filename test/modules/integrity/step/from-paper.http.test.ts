@@ -2,7 +2,7 @@ import test from 'ava'
 import {runJobs} from '#services/jobs'
 import {docketOffice, listInvalidFields} from '../../../support/integrity/dockets.ts'
 import {setUpDisciplinaryInquiryOffice} from '../../../support/integrity/inquiries.ts'
-import {enterExistingCase, scan, signer} from '../../../support/moving-in/case.ts'
+import {enterExistingCase, signedScanUpload, testSignerName} from '../../../support/moving-in/case.ts'
 import {setUpEmptyInstallation} from '../../../support/new-office.ts'
 import {insertTestOfficial} from '../../../support/personnel/officials.ts'
 import {
@@ -35,7 +35,7 @@ test('a head of HR working alone can enter a September case in January without c
   t.is((await mend()).status, 303)
   await runJobs(deps)
   const page = (await hr.getJson(path)).json()
-  t.like(page, {state: 'inquiry', steps: [{onDay: '2026-09-21', paper: null, fromPaper: {signer}}]})
+  t.like(page, {state: 'inquiry', steps: [{onDay: '2026-09-21', paper: null, fromPaper: {signer: testSignerName}}]})
   t.notRegex(JSON.stringify([page.panels[0].model.lines, page.sections]), /"(breached|overdue|late)"/)
   t.regex((await hr.get(path)).text, /บันทึกจากเอกสารกระดาษเมื่อ/)
 })
@@ -88,8 +88,8 @@ test('a step recorded from paper requires a valid date, number, signer and scan'
     listInvalidFields(await officer.postJson(href, {...order, accused: accusedIds, ...fields})).sort()
   t.deepEqual(await refused({}), ['letter', 'onDay', 'scans', 'signer'])
   for (const onDay of ['1/11/2569', '1/1/2500', '1/1/2571'])
-    t.deepEqual(await refused({...dated, signer, onDay}), ['onDay', 'scans'], onDay)
-  t.deepEqual(await refused({...dated, signer, letter: '2101/2570'}), ['letter', 'scans'])
+    t.deepEqual(await refused({...dated, signer: testSignerName, onDay}), ['onDay', 'scans'], onDay)
+  t.deepEqual(await refused({...dated, signer: testSignerName, letter: '2101/2570'}), ['letter', 'scans'])
 })
 
 test('a decision in a case about the governor cannot be recorded from paper', async (t) => {
@@ -117,7 +117,13 @@ test('a penalty recorded from paper enters the personnel file with its own numbe
   const {minor, orders, notes, deps} = await setUpDisciplinaryDecisionOffice(t)
   await (await minor()).fromPaper('penalty-ordered', {...salaryDeductionInput, ...dated, onDay: '15/12/2569'})
   t.like(await orders(), [
-    {number: '2101', numberYear: 2569, orderedOn: '2026-12-15', effectiveOn: '2026-12-01', signedByName: signer},
+    {
+      number: '2101',
+      numberYear: 2569,
+      orderedOn: '2026-12-15',
+      effectiveOn: '2026-12-01',
+      signedByName: testSignerName,
+    },
   ])
   t.is((await notes()).length, 1)
   t.deepEqual(await deps.db.selectFrom('registerNumber').select('id').execute(), [])
@@ -132,7 +138,7 @@ test('an official who was already suspended when registered can be dismissed on 
     await fromPaper('suspended', {...suspensionInput, ...dated}),
     await fromPaper('manifest', {onDay: '9/11/2569', ground: 'confession', proof: 'หนังสือ', words: 'รับสารภาพ'}),
     await fromPaper('sent-to-committee', {onDay: '12/11/2569', to: 'province', decidedOutside: 'yes', words: 'ส่ง'}),
-    await officer.upload(`${address}/steps/new/resolved`, resolution, {...scan, field: 'files'}),
+    await officer.upload(`${address}/steps/new/resolved`, resolution, {...signedScanUpload, field: 'files'}),
     await fromPaper('penalty-ordered', {...offenceInput, penalty: 'ปลดออก', onDay: '8/12/2569', letter: '2300/2569'}),
   ]
   t.deepEqual(

@@ -1,13 +1,13 @@
 import test, {type ExecutionContext} from 'ava'
 import {findDocketStepKind} from '#modules/integrity/kinds.ts'
-import {originalPath, wordingPath} from '#services/documents'
+import {editDocumentWordingPath, signedOriginalPath} from '#services/documents'
 import {insertTestCommittee} from '../../../support/committee/committees.ts'
 import {onceOf} from '../../../support/database.ts'
 import {readPrefilledFields} from '../../../support/integrity/docket-corrections.ts'
 import {docketOffice, listInvalidFields} from '../../../support/integrity/dockets.ts'
 import {setUpDisciplinaryInquiryOffice} from '../../../support/integrity/inquiries.ts'
 import {caseStepScenarios, resolveWildcardAnswers} from '../../../support/integrity/step-stories.ts'
-import {scan} from '../../../support/moving-in/case.ts'
+import {signedScanUpload} from '../../../support/moving-in/case.ts'
 import {
   salaryDeductionInput,
   setUpDisciplinaryDecisionOffice,
@@ -64,7 +64,7 @@ for (const [name, story] of Object.entries(caseStepScenarios))
           ...shared,
           ...(await resolveWildcardAnswers(officer, path, own)),
         }
-        t.is((await officer.upload(path, fields, {...scan, field: 'files'})).status, 303, kind)
+        t.is((await officer.upload(path, fields, {...signedScanUpload, field: 'files'})).status, 303, kind)
         const {id, paper, state} = await deps.db
           .selectFrom('docketStep')
           .selectAll()
@@ -72,7 +72,7 @@ for (const [name, story] of Object.entries(caseStepScenarios))
           .orderBy('id', 'desc')
           .executeTakeFirstOrThrow()
         if (paper === null || fixedPapers.includes(kind)) continue
-        const editor = wordingPath('docket-paper', id)
+        const editor = editDocumentWordingPath('docket-paper', id)
         t.is((await outsider.get(editor)).status, 404, kind)
         t.is((await submitEditedWording(officer, editor, withSentence, {asDefault: 'on'})).status, 303, kind)
         if (state === 'proposed') t.is((await sign()).status, 200, kind)
@@ -145,14 +145,18 @@ test('a printed letter’s number, date and scan are entered in one form, which 
   await take('told', {what: 'receipt'})
   const [{id, paper, number}] = (await page(officer)).steps
   t.deepEqual(listInvalidFields(await officer.postJson(number, {letter: 'มห 7', signedOn: '2027-01-16'})), ['signedOn'])
-  t.is((await officer.upload(number, {letter: 'มห 7', signedOn: '14/1/2570'}, {...scan, field: 'scan'})).status, 303)
+  t.is(
+    (await officer.upload(number, {letter: 'มห 7', signedOn: '14/1/2570'}, {...signedScanUpload, field: 'scan'}))
+      .status,
+    303,
+  )
   t.regex(await printedText(officer, paper), new RegExp(`มห 7.*14 มกราคม.*${governor.name}`, 's'))
   t.is((await officer.get(`${paper}?as=scan`)).status, 200)
   t.deepEqual([(await governor.get(paper)).status, (await governor.get(`${paper}?as=scan`)).status], [200, 404])
-  t.is((await officer.get(wordingPath('docket-paper', id))).status, 409)
+  t.is((await officer.get(editDocumentWordingPath('docket-paper', id))).status, 409)
 
   await take('grounds-decided', {grounds: 'serious', words: 'มีหลักฐาน'})
-  const form = originalPath('docket-paper', (await page(officer)).steps[0].id, 1)
+  const form = signedOriginalPath('docket-paper', (await page(officer)).steps[0].id, 1)
   t.deepEqual(listInvalidFields(await officer.postJson(form, {letter: 'มห 8', signedOn: '2027-01-14'})), ['signedOn'])
   t.is((await officer.postJson(form, {letter: 'มห 8', signedOn: '2027-01-15'})).status, 200)
   t.is((await page(officer)).steps[0].letter, 'มห 8')
@@ -185,7 +189,7 @@ once('only the reporter can reword a gift report, and a default saved by HR chan
   async function report(by = official) {
     const path = (await by.post('/integrity/gifts/new', gift)).location ?? ''
     const hasSentence = async () => (await printedText(by, `${path}/print`)).includes(sentence)
-    return {editor: wordingPath('gift-report', path.split('/').at(-1) ?? ''), hasSentence}
+    return {editor: editDocumentWordingPath('gift-report', path.split('/').at(-1) ?? ''), hasSentence}
   }
   const first = await report()
   t.is((await officer.get(first.editor)).status, 403)

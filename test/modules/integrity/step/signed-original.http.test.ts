@@ -1,8 +1,8 @@
 import test, {type ExecutionContext} from 'ava'
-import {originalPath} from '#services/documents'
+import {signedOriginalPath} from '#services/documents'
 import {readPrefilledFields} from '../../../support/integrity/docket-corrections.ts'
 import {docketOffice} from '../../../support/integrity/dockets.ts'
-import {scan} from '../../../support/moving-in/case.ts'
+import {signedScanUpload} from '../../../support/moving-in/case.ts'
 import {submitWithReason} from '../../../support/retype.ts'
 import {
   salaryDeductionInput,
@@ -10,7 +10,7 @@ import {
 } from '../../../support/services/disciplinary-decisions.ts'
 import {printedText} from '../../../support/services/wording.ts'
 
-const original = {...scan, field: 'scan'}
+const original = {...signedScanUpload, field: 'scan'}
 const signerChanges = 'แก้ 15 วัน เป็น 7 วัน'
 const warning = /ให้ถือตามต้นฉบับ/
 
@@ -19,7 +19,7 @@ async function changedLetter(t: ExecutionContext) {
   const {take, page} = await minor()
   await take('told', {what: 'receipt'})
   const [{id, paper, number}] = (await page(officer)).steps
-  const formOf = (edition: number) => originalPath('docket-paper', id, edition)
+  const formOf = (edition: number) => signedOriginalPath('docket-paper', id, edition)
   t.is((await officer.upload(formOf(1), {signerChanges, version: '0'}, original)).status, 303)
   return {officer, governor, paper, number, formOf}
 }

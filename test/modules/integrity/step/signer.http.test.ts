@@ -1,6 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
 import type {Client} from '../../../support/app.ts'
-import {scan} from '../../../support/audit/audit-paper.ts'
+import {sampleScanUpload} from '../../../support/audit/audit-paper.ts'
 import {readPageJson} from '../../../support/audit/audit-plans.ts'
 import {dismissComplaintInput, openComplaintInMinimalOffice} from '../../../support/integrity/small-case.ts'
 import {confirmAsSecondPerson, isAwaitingVerification} from '../../../support/personnel/comparison.ts'
@@ -107,7 +107,7 @@ test('a submitted decision to drop a case that is then signed on paper requires 
     'signedOn-2': today,
   }
   t.is((await hr.client.post(`${decision}/paper`, pens)).status, 422)
-  await hr.client.upload(`${decision}/paper`, pens, {...scan, field: 'scan'})
+  await hr.client.upload(`${decision}/paper`, pens, {...sampleScanUpload, field: 'scan'})
   t.is(await state(), 'closed-no-accusation')
   t.is((await readOpenAlertTexts(auditor.client)).length, 1)
 })

@@ -4,9 +4,9 @@ import {verifyTrail} from '#services/seals'
 import {htmlProblems} from '../../../support/html.ts'
 import {
   agreementIndicatorInputs,
-  agreementOffice,
   postExpectingRedirect,
   readAgreementPage,
+  setUpAgreementOffice,
 } from '../../../support/performance/agreements.ts'
 import {postWithCurrentVersion} from '../../../support/performance/appraisals.ts'
 import {submitWithReason} from '../../../support/retype.ts'
@@ -25,7 +25,7 @@ const midYear = (t: ExecutionContext, framework: string): void => {
 }
 
 test('the first version of a report stays unchanged after the report is reopened and sent again', async (t) => {
-  const office = await agreementOffice(t, april)
+  const office = await setUpAgreementOffice(t, april)
   const {hr, head, clerk, deps} = office
   const path = await office.signed()
   const report = `${path}/reports/6`
@@ -51,7 +51,7 @@ test('the first version of a report stays unchanged after the report is reopened
 })
 
 test('a mid-period change to the scoring framework is shown on the agreement, and applies only after both parties sign an amendment', async (t) => {
-  const office = await agreementOffice(t, april)
+  const office = await setUpAgreementOffice(t, april)
   const {hr, head, clerk, governor, deps} = office
   const pagePath = await office.signed()
   const [first, second, third] = (await readAgreementPage(hr, pagePath)).indicators.map(
@@ -112,7 +112,7 @@ test('a mid-period change to the scoring framework is shown on the agreement, an
 })
 
 test('an amendment of the province’s agreement takes effect once the ministry has also signed it', async (t) => {
-  const office = await agreementOffice(t, april)
+  const office = await setUpAgreementOffice(t, april)
   const {hr, governor, id} = office
   const path = await office.drafted({kind: 'ministry.province', unitId: id('จังหวัดมุกดาหาร')})
   await postExpectingRedirect(t, hr.client, `${path}/indicators`, {...agreementIndicatorInputs[0], weight: '100'})
@@ -160,7 +160,7 @@ test('an amendment of the province’s agreement takes effect once the ministry 
 })
 
 test('HR cancels a draft agreement', async (t) => {
-  const {deps, hr, drafted} = await agreementOffice(t)
+  const {deps, hr, drafted} = await setUpAgreementOffice(t)
   t.is(await submitWithReason(hr.client, `${await drafted()}/cancellation`), 303)
   t.deepEqual(await deps.db.selectFrom('agreement').select('state').execute(), [{state: 'cancelled'}])
 })

@@ -12,12 +12,12 @@ import {
   tableLayouts,
   writeThirdPartyWorkbook,
 } from '../../../support/formats/table-forms.ts'
-import {person} from '../../../support/people.ts'
+import {createTestPerson} from '../../../support/people.ts'
 import {
   agreementIndicatorInputs,
-  agreementOffice,
   postExpectingRedirect,
   readAgreementPage,
+  setUpAgreementOffice,
 } from '../../../support/performance/agreements.ts'
 import {insertTestOfficial} from '../../../support/personnel/officials.ts'
 
@@ -25,7 +25,7 @@ const once = onceOf(test)
 const csv = (...lines: string[]) => Buffer.from(lines.join('\n'))
 
 async function desk(t: ExecutionContext) {
-  const office = await agreementOffice(t, {today: '2027-04-05'})
+  const office = await setUpAgreementOffice(t, {today: '2027-04-05'})
   const send = async (path: string, bytes: Uint8Array, client = office.hr.client) =>
     (await client.upload(path, {}, {field: 'file', name: 'ก.xlsx', bytes})).location ?? ''
   const preview = async (path: string, bytes: Uint8Array) => readAgreementPage(office.hr, await send(path, bytes))
@@ -133,7 +133,7 @@ once(
   async (t) => {
     const {deps, hr, unitId, drafted, send} = await desk(t)
     const officialId = await insertTestOfficial(deps, unitId, {firstName: 'ห้า'})
-    const client = hr.client.as((await person(deps, {roles: [], officialId})).cookie)
+    const client = hr.client.as((await createTestPerson(deps, {roles: [], officialId})).cookie)
     const path = `${await drafted()}/imports/indicators`
     await (deps.db as Writer).updateTable('agreement').set({officialId}).execute()
     t.notRegex((await client.get(path)).text, /settings\/words/)

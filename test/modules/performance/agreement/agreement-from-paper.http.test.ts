@@ -3,9 +3,9 @@ import {verifyTrail} from '#services/seals'
 import {htmlProblems} from '../../../support/html.ts'
 import {
   agreementIndicatorInputs,
-  agreementOffice,
   postExpectingRedirect,
   readAgreementPage,
+  setUpAgreementOffice,
 } from '../../../support/performance/agreements.ts'
 import {sampleFileBytes} from '../../../support/services/files.ts'
 import {signRequestOnScreen} from '../../../support/services/paper-office.ts'
@@ -15,7 +15,7 @@ const paper = {doneOn: '15/10/2569', signer: 'นายลงนาม ด้ว
 const confirmedIn = (page: string) => /name="confirmed" value="(\w+)"/.exec(page)?.[1] ?? ''
 
 async function drafted(t: ExecutionContext) {
-  const office = await agreementOffice(t, {today: '2027-01-25'})
+  const office = await setUpAgreementOffice(t, {today: '2027-01-25'})
   const path = await office.drafted()
   for (const each of agreementIndicatorInputs)
     await postExpectingRedirect(t, office.hr.client, `${path}/indicators`, each)

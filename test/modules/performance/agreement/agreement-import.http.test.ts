@@ -3,9 +3,9 @@ import {writeWorkbook} from '#lib/sheets'
 import {htmlProblems} from '../../../support/html.ts'
 import {
   agreementIndicatorInputs,
-  agreementOffice,
   postExpectingRedirect,
   readAgreementPage,
+  setUpAgreementOffice,
 } from '../../../support/performance/agreements.ts'
 
 const april = {today: '2027-04-05'}
@@ -20,7 +20,7 @@ const levels = [1, 2, 3, 4, 5].map((level) => `ระดับ ${level}`)
 const headings = ['ตัวชี้วัด', 'น้ำหนัก', 'หน่วยวัด', 'ทิศทาง', ...levels]
 
 test('an indicator import previews each row and reports errors by column', async (t) => {
-  const {hr, head, drafted} = await agreementOffice(t)
+  const {hr, head, drafted} = await setUpAgreementOffice(t)
   const path = await drafted()
   await postExpectingRedirect(t, hr.client, `${path}/indicators`, {...agreementIndicatorInputs[0], weight: '30'})
   const workbook = await file(headings, [
@@ -51,7 +51,7 @@ test('an indicator import previews each row and reports errors by column', async
 })
 
 test('importing a period’s results does not overwrite a result that was reported after the preview', async (t) => {
-  const {head, clerk, governor, signed} = await agreementOffice(t, april)
+  const {head, clerk, governor, signed} = await setUpAgreementOffice(t, april)
   const pagePath = await signed()
   const [first] = (await readAgreementPage(clerk, pagePath)).indicators
   const rows = [

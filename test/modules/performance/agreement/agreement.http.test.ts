@@ -3,14 +3,14 @@ import {verifyTrail} from '#services/seals'
 import {htmlProblems} from '../../../support/html.ts'
 import {
   agreementIndicatorInputs,
-  agreementOffice,
   postExpectingRedirect,
   readAgreementPage,
+  setUpAgreementOffice,
 } from '../../../support/performance/agreements.ts'
 import {signRequestOnScreen} from '../../../support/services/paper-office.ts'
 
 test('HR drafts the agreement of an agency; its head signs, then the governor, and it is in force', async (t) => {
-  const office = await agreementOffice(t)
+  const office = await setUpAgreementOffice(t)
   const {hr, head, governor, deps} = office
   const pagePath = await office.drafted()
   const draft = await readAgreementPage(hr, pagePath)
@@ -42,7 +42,7 @@ test('HR drafts the agreement of an agency; its head signs, then the governor, a
 })
 
 test('all errors in an indicator form are shown at once at their fields, and the input is kept', async (t) => {
-  const {hr, drafted} = await agreementOffice(t)
+  const {hr, drafted} = await setUpAgreementOffice(t)
   const path = await drafted()
   await postExpectingRedirect(t, hr.client, `${path}/indicators`, {...agreementIndicatorInputs[0], weight: '60.01'})
   const wrong = {
@@ -67,7 +67,7 @@ test('all errors in an indicator form are shown at once at their fields, and the
 })
 
 test('an agreement cannot be submitted if its weights total 99.99 or an indicator lacks targets for its scale', async (t) => {
-  const {hr, drafted, pageVersion} = await agreementOffice(t)
+  const {hr, drafted, pageVersion} = await setUpAgreementOffice(t)
   const path = await drafted()
   const proposal = async () => hr.client.post(`${path}/proposal`, {version: String((await pageVersion(path)).version)})
   t.regex((await proposal()).text, /ยังไม่มีตัวชี้วัด/)
@@ -100,7 +100,7 @@ test('an agreement cannot be submitted if its weights total 99.99 or an indicato
 })
 
 test('all indicator weights are set in one form and must total exactly 100', async (t) => {
-  const {hr, drafted} = await agreementOffice(t)
+  const {hr, drafted} = await setUpAgreementOffice(t)
   const path = await drafted()
   for (const each of agreementIndicatorInputs) await postExpectingRedirect(t, hr.client, `${path}/indicators`, each)
   const form = (await hr.client.getJson(`${path}/weights`)).json()
@@ -119,7 +119,7 @@ test('all indicator weights are set in one form and must total exactly 100', asy
 })
 
 test('when two users edit one indicator, the second gets a conflict that shows both versions', async (t) => {
-  const {hr, head, drafted} = await agreementOffice(t)
+  const {hr, head, drafted} = await setUpAgreementOffice(t)
   const path = await drafted()
   await postExpectingRedirect(t, hr.client, `${path}/indicators`, agreementIndicatorInputs[0])
   const [{href}] = (await readAgreementPage(hr, path)).indicators
@@ -133,7 +133,7 @@ test('when two users edit one indicator, the second gets a conflict that shows b
 })
 
 test('a unit has one agreement per year and framework, and users can draft only within their scope', async (t) => {
-  const {hr, head, governor, id, drafted, staff} = await agreementOffice(t)
+  const {hr, head, governor, id, drafted, staff} = await setUpAgreementOffice(t)
   await drafted()
   const fields = {kind: 'governor.agency', fiscalYear: '2570', unitId: id('สำนักงานคลังจังหวัดมุกดาหาร')}
   t.is((await hr.client.post('/agreements', fields)).status, 409)
@@ -145,7 +145,7 @@ test('a unit has one agreement per year and framework, and users can draft only 
 })
 
 test('an agreement lists its approval requests to every reader, but links them only for users who may open them', async (t) => {
-  const {hr, head, clerk, signed} = await agreementOffice(t)
+  const {hr, head, clerk, signed} = await setUpAgreementOffice(t)
   const path = await signed()
   for (const reader of [hr, head]) {
     const [paper] = (await readAgreementPage(reader, path)).papers
@@ -157,7 +157,7 @@ test('an agreement lists its approval requests to every reader, but links them o
 })
 
 test('submitting an indicator or weights after signing gets a conflict that keeps the input', async (t) => {
-  const {hr, signed} = await agreementOffice(t)
+  const {hr, signed} = await setUpAgreementOffice(t)
   const path = await signed()
   const late = await hr.client.post(`${path}/indicators`, {...agreementIndicatorInputs[0], name: 'ตัวชี้วัดที่มาช้า'})
   t.is(late.status, 409)

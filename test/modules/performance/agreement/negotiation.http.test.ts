@@ -2,9 +2,9 @@ import test, {type ExecutionContext} from 'ava'
 import {htmlProblems} from '../../../support/html.ts'
 import {
   agreementIndicatorInputs,
-  agreementOffice,
   postExpectingRedirect,
   readAgreementPage,
+  setUpAgreementOffice,
 } from '../../../support/performance/agreements.ts'
 import {sendWithScan} from '../../../support/performance/paper-rounds.ts'
 
@@ -19,7 +19,7 @@ const lowered = {
 
 /** Sets up a draft agreement of the treasury office, to which HR has cascaded the province's first indicator. */
 async function cascaded(t: ExecutionContext) {
-  const office = await agreementOffice(t)
+  const office = await setUpAgreementOffice(t)
   const {hr, deps, drafted} = office
   const {id: unitId} = await deps.db
     .selectFrom('unit')

@@ -1,11 +1,11 @@
 import test from 'ava'
-import {postAccepted} from '../../../support/audit/audit-plans.ts'
-import {controlOffice, submitControlForm} from '../../../support/control/control.ts'
+import {postAndAssertAccepted} from '../../../support/audit/audit-plans.ts'
+import {setUpInternalControlOffice, submitControlForm} from '../../../support/control/control.ts'
 import {
   agreementIndicatorInputs,
-  agreementOffice,
   postExpectingRedirect,
   readAgreementPage,
+  setUpAgreementOffice,
 } from '../../../support/performance/agreements.ts'
 import {externalAssessmentInput, externalAssessmentsUrl} from '../../../support/quality/quality.ts'
 import {createPaperSignatureActions} from '../../../support/services/pen.ts'
@@ -14,7 +14,7 @@ const today = '2027-01-25'
 const day = '25/1/2570'
 
 test('a signature on an agreement or a round’s announcement can be withdrawn until a later step depends on it', async (t) => {
-  const {deps, hr, head, governor, id, drafted} = await agreementOffice(t, {today})
+  const {deps, hr, head, governor, id, drafted} = await setUpAgreementOffice(t, {today})
   const path = await drafted()
   for (const each of agreementIndicatorInputs) await postExpectingRedirect(t, hr.client, `${path}/indicators`, each)
   const paper = (await submitControlForm(hr, `${path}/proposal`)).location?.replace(/\?.*/, '') ?? ''
@@ -44,7 +44,7 @@ test('a signature on an agreement or a round’s announcement can be withdrawn u
 })
 
 test('a signature on a control report, risk plan or quality report can be withdrawn until a later step depends on it', async (t) => {
-  const office = await controlOffice(t, await agreementOffice(t, {today}))
+  const office = await setUpInternalControlOffice(t, await setUpAgreementOffice(t, {today}))
   const {secretary, governor, chief} = office
   async function takenBack(
     by: typeof chief,
@@ -75,7 +75,7 @@ test('a signature on a control report, risk plan or quality report can be withdr
   await office.send(secretary, `${plan}/risks/new`, {...risk, measure: 'สำรองไฟ', owner: 'สมใจ', dueOn: day})
   await takenBack(secretary, plan, 'approve', 'revision', {reason: 'เพิ่มความเสี่ยง'})
 
-  const earlier = await postAccepted(
+  const earlier = await postAndAssertAccepted(
     t,
     chief,
     externalAssessmentsUrl,
@@ -90,7 +90,7 @@ test('a signature on a control report, risk plan or quality report can be withdr
 })
 
 test('withdrawing a wrongly recorded signature on an agreement change restores the previous targets', async (t) => {
-  const {hr, head, governor, signed} = await agreementOffice(t, {today})
+  const {hr, head, governor, signed} = await setUpAgreementOffice(t, {today})
   const path = await signed()
   await submitControlForm(hr, `${path}/change`, {reason: 'ปรับเป้าหมาย'})
   await submitControlForm(hr, (await readAgreementPage(hr, path)).indicators[0].href, {

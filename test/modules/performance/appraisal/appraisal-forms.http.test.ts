@@ -14,7 +14,7 @@ import {
   provinceName,
   runJobsOrFail,
   setUpAppraisalOffice,
-  treasury,
+  treasuryOfficeName,
   uniformLevelsInput,
 } from '../../../support/performance/appraisals.ts'
 import {insertTestOfficial} from '../../../support/personnel/officials.ts'
@@ -53,7 +53,7 @@ test('the nightly job updates appraisals from the personnel register until they 
   t.deepEqual(
     after.shares.map(({unitId, days}) => [unitId, days]),
     [
-      [id(treasury), 123],
+      [id(treasuryOfficeName), 123],
       [id(cultureOfficeName), 59],
     ],
   )
@@ -87,12 +87,12 @@ test('the nightly job updates appraisals from the personnel register until they 
 test('results and behaviour have equal weight for an official on probation, and an official away for the whole round has no appraisal', async (t) => {
   const office = await setUpAppraisalOffice(t)
   const {deps, id} = office
-  const probationer = await insertTestOfficial(deps, id(treasury), {
+  const probationer = await insertTestOfficial(deps, id(treasuryOfficeName), {
     enteredOn: '2026-10-01',
     positionSince: '2026-10-01',
   })
   await deps.db.updateTable('official').set({onProbationSince: '2026-10-01'}).where('id', '=', probationer).execute()
-  const away = await insertTestOfficial(deps, id(treasury), {status: 'ลาศึกษาต่อ'})
+  const away = await insertTestOfficial(deps, id(treasuryOfficeName), {status: 'ลาศึกษาต่อ'})
   await openTestAppraisalRound(t, office)
   const {form} = await loadOfficialAppraisal(deps, probationer)
   t.deepEqual([form.resultsWeight, form.behaviourWeight], [5000, 5000])
@@ -103,7 +103,7 @@ test('assigning an appraiser to a unit updates its appraisals, and two people ca
   const office = await setUpAppraisalOffice(t)
   const {deps, hr, id, official, colleague, clerk} = office
   await openTestAppraisalRound(t, office)
-  const named = {unitId: id(treasury), fromDay: '1/10/2569', reason: 'หัวหน้าฝ่ายเป็นผู้มอบหมายงาน'}
+  const named = {unitId: id(treasuryOfficeName), fromDay: '1/10/2569', reason: 'หัวหน้าฝ่ายเป็นผู้มอบหมายงาน'}
   t.is((await clerk.post('/appraisal/assessors', {...named, assessor: 'มานะ อดทน'})).status, 403)
   await postAcceptedForm(t, hr, '/appraisal/assessors', {...named, assessor: 'มานะ อดทน'})
   t.deepEqual(
@@ -142,7 +142,7 @@ test('the head of two offices has one appraisal and appraises the staff of both,
     t.is((await loadOfficialAppraisal(deps, person.id)).form.assessorId, head.id)
   const own = await deps.db.selectFrom('appraisal').selectAll().where('officialId', '=', head.id).execute()
   t.is(own.length, 1)
-  t.like(own[0], {assessorId: null, assessorOffice: 'governor', unitId: id(treasury)})
+  t.like(own[0], {assessorId: null, assessorOffice: 'governor', unitId: id(treasuryOfficeName)})
   const {items} = (await head.client.getJson('/appraisals/to-assess')).json()
   t.is(items.length, 4)
   const {share} = await loadOfficialAppraisal(deps, head.id)
@@ -152,7 +152,7 @@ test('the head of two offices has one appraisal and appraises the staff of both,
 test('government employees have a round of their own for the whole year', async (t) => {
   const office = await setUpAppraisalOffice(t, {today: '2027-01-15'})
   const {deps, hr, governor, id, head} = office
-  const employee = await insertTestOfficial(deps, id(treasury), {
+  const employee = await insertTestOfficial(deps, id(treasuryOfficeName), {
     personnelType: 'พนักงานราชการ',
     positionType: null,
     positionLevel: null,
@@ -266,7 +266,7 @@ async function agreementWith(deps: Deps, unitId: string, ownerOfficialId: string
 test('the indicators that an official owns in a signed agreement appear on their appraisal with the reported level', async (t) => {
   const office = await setUpAppraisalOffice(t)
   const {deps, official, colleague, head, id} = office
-  await agreementWith(deps, id(treasury), official.id)
+  await agreementWith(deps, id(treasuryOfficeName), official.id)
   await openTestAppraisalRound(t, office)
   const {share} = await loadOfficialAppraisal(deps, official.id)
   const [result] = (await head.client.getJson(share())).json().share.results

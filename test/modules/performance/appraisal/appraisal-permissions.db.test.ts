@@ -4,7 +4,7 @@ import {can, roles, visible} from '#core'
 import {newId} from '#lib'
 import type {AppraisalTable} from '#modules/performance/appraisal/tables.ts'
 import {testDeps} from '../../../support/app.ts'
-import {person} from '../../../support/people.ts'
+import {createTestPerson} from '../../../support/people.ts'
 import {insertTestOfficial} from '../../../support/personnel/officials.ts'
 import {insertExampleUnits} from '../../../support/personnel/province.ts'
 
@@ -100,7 +100,7 @@ test('lists contain exactly the appraisals and results that each user may read, 
     {officialId: people[2] ?? null, roles: ['unit-head' as const], unitId: units[2] ?? null},
   ]
   for (const reader of readers) {
-    const {ability} = (await person(deps, reader)).caller
+    const {ability} = (await createTestPerson(deps, reader)).caller
     for (const [subject, action] of [
       ...actions.map((each) => ['Appraisal', each] as const),
       ['AppraisalResult', 'read'] as const,
@@ -122,7 +122,7 @@ test('lists contain exactly the appraisals and results that each user may read, 
   }
   const sees = async (role: (typeof roles)[number]) => {
     const {ability} = (
-      await person(deps, {roles: [role], unitId: role === 'administrator' ? null : (units[0] ?? null)})
+      await createTestPerson(deps, {roles: [role], unitId: role === 'administrator' ? null : (units[0] ?? null)})
     ).caller
     return rows.some((row) => can(ability, 'read', 'Appraisal', row) || can(ability, 'read', 'AppraisalResult', row))
   }

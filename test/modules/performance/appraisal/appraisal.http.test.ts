@@ -3,7 +3,7 @@ import {verifyTrail} from '#services/seals'
 import {extractErrorText, postAcceptedForm} from '../../../support/committee/meetings.ts'
 import {htmlProblems} from '../../../support/html.ts'
 import {quick} from '../../../support/marks.ts'
-import {person} from '../../../support/people.ts'
+import {createTestPerson} from '../../../support/people.ts'
 import {
   appraisalIndicatorInput,
   loadOfficialAppraisal,
@@ -282,7 +282,7 @@ test('HR records what superiors signed on paper, and the page shows who signed a
   t.is((await clerk.get(`${share()}/scores`)).status, 404)
   await postWithCurrentVersion(t, hr, `${share()}/indicators`, {...appraisalIndicatorInput, agreed: 'yes'})
   const untied = office.nobody.as(
-    (await person(deps, {roles: ['hr-head'], unitId: office.id('จังหวัดมุกดาหาร'), name: 'วีระ ขยันยิ่ง'})).cookie,
+    (await createTestPerson(deps, {roles: ['hr-head'], unitId: office.id('จังหวัดมุกดาหาร'), name: 'วีระ ขยันยิ่ง'})).cookie,
   )
   t.is(
     (await untied.post(`${share()}/scores`, {...uniformLevelsInput('5'), version: '2'})).status,

@@ -13,7 +13,7 @@ import {
   listSuperiorsOnDate,
   type UnitHeadCandidate,
 } from '#modules/performance/appraisal/superiors.ts'
-import {fullWeight} from '#modules/performance/decimal.ts'
+import {hundredPercentWeight} from '#modules/performance/decimal.ts'
 import {type Competencies, listPositionCompetencies} from '#modules/performance/round/competencies.ts'
 import {listAppraisalPeriods} from '#modules/performance/round/scheme.ts'
 import {addDays, daysBetween} from '#thai'
@@ -180,7 +180,7 @@ test('the score of an appraisal with several segments matches a manual calculati
         const weights = normaliseWeights(items.map((each) => each.weight))
         t.is(
           weights.reduce((sum, each) => sum + each, 0),
-          fullWeight,
+          hundredPercentWeight,
         )
         return items.map(({score}, at) => ({score, weight: weights[at] ?? 0}))
       }
@@ -194,7 +194,7 @@ test('the score of an appraisal with several segments matches a manual calculati
         resultsScore: calculateAppraisalPartScore(results),
         behaviourScore: calculateAppraisalPartScore(behaviour),
       }))
-      const weights = {resultsWeight: weight, behaviourWeight: fullWeight - weight}
+      const weights = {resultsWeight: weight, behaviourWeight: hundredPercentWeight - weight}
       const part = (name: 'results' | 'behaviour') => {
         const sum = rows.reduce((total, row) => {
           const levels = row[name].reduce((of, each) => of + BigInt(each.weight) * BigInt(each.score), 0n)
@@ -202,7 +202,8 @@ test('the score of an appraisal with several segments matches a manual calculati
         }, 0n)
         return byHand(sum, BigInt(rows.reduce((total, {days}) => total + days, 0)))
       }
-      const total = BigInt(part('results')) * BigInt(weight) + BigInt(part('behaviour')) * BigInt(fullWeight - weight)
+      const total =
+        BigInt(part('results')) * BigInt(weight) + BigInt(part('behaviour')) * BigInt(hundredPercentWeight - weight)
       t.deepEqual(calculateAppraisalScores(counted, weights), {
         resultsScore: part('results'),
         behaviourScore: part('behaviour'),

@@ -6,7 +6,7 @@ import {verifyTrail} from '#services/seals'
 import {postAcceptedForm} from '../../../support/committee/meetings.ts'
 import {htmlProblems} from '../../../support/html.ts'
 import {scoreAndReviewAppraisal, setUpAppraisalScreeningCommittee} from '../../../support/integrity/screening.ts'
-import {person} from '../../../support/people.ts'
+import {createTestPerson} from '../../../support/people.ts'
 import {
   loadOfficialAppraisal,
   openTestAppraisalRound,
@@ -252,7 +252,7 @@ test('an HR officer reads the committee’s reasons on their own appraisal only 
   const round = await openTestAppraisalRound(t, office)
   const {committeeId, meetingId, secretary} = await setUpAppraisalScreeningCommittee(t, office)
   const officialId = await insertTestOfficial(deps, office.id('สำนักงานคลังจังหวัดมุกดาหาร'), {firstName: 'บุคคล'})
-  const {cookie} = await person(deps, {roles: ['hr-head'], unitId: office.id('จังหวัดมุกดาหาร'), officialId})
+  const {cookie} = await createTestPerson(deps, {roles: ['hr-head'], unitId: office.id('จังหวัดมุกดาหาร'), officialId})
   const appraised = office.nobody.as(cookie)
   const form = idOf(await scoreAndReviewAppraisal(t, office, official.id, '4'))
   await deps.db.updateTable('appraisal').set({officialId}).where('id', '=', form).execute()

@@ -4,7 +4,7 @@ import {wordMediaType} from '#services/documents'
 import {type Client, serve, testDeps} from '../../../support/app.ts'
 import {parseSheet} from '../../../support/formats/sheet.ts'
 import {htmlProblems} from '../../../support/html.ts'
-import {person} from '../../../support/people.ts'
+import {createTestPerson} from '../../../support/people.ts'
 import {
   insertTestAgreement,
   insertTestIndicator,
@@ -43,8 +43,8 @@ async function house(t: ExecutionContext) {
   const farming = await insertTestAgreement(deps, id('สำนักงานเกษตรจังหวัดมุกดาหาร'), below)
   await insertTestIndicator(deps, farming, {number: 1, weight: 10_000, parentId: second})
   const client = await serve(t, deps)
-  const as = async (more: Parameters<typeof person>[1]): Promise<Reader> => {
-    const {cookie} = await person(deps, {unitId: provinceId, ...more})
+  const as = async (more: Parameters<typeof createTestPerson>[1]): Promise<Reader> => {
+    const {cookie} = await createTestPerson(deps, {unitId: provinceId, ...more})
     return {...client.as(cookie), cookie}
   }
   return {deps, id, top, indicators, treasury, farming, as}

@@ -5,14 +5,14 @@ import {verifyTrail} from '#services/seals'
 import type {Client} from '../../../support/app.ts'
 import {postAcceptedForm} from '../../../support/committee/meetings.ts'
 import {htmlProblems} from '../../../support/html.ts'
-import {endRoles, person} from '../../../support/people.ts'
+import {createTestPerson, endRoles} from '../../../support/people.ts'
 import {
   appraisalIndicatorInput,
   loadOfficialAppraisal,
   postWithCurrentVersion,
   provinceName,
   runJobsOrFail,
-  treasury,
+  treasuryOfficeName,
   uniformLevelsInput,
 } from '../../../support/performance/appraisals.ts'
 import {
@@ -74,10 +74,10 @@ test('imported appraisal scores are recorded as announced to the officials on th
 
 test('invalid rows of a score workbook are rejected with a reason, and the valid rows are imported', async (t) => {
   const {deps, nobody, hr, id, head, somebody, preview} = await announcedRound(t)
-  await somebody(treasury, {firstName: 'มานะ', surname: 'อดทน'})
-  await somebody(treasury, {firstName: 'ปิติ', surname: 'รับจ้าง', personnelType: 'พนักงานราชการ'})
-  const officialId = await insertTestOfficial(deps, id(treasury), {firstName: 'สมใจ', surname: 'งานบุคคล'})
-  const keeper = await person(deps, {roles: ['hr-officer'], unitId: id(provinceName), officialId})
+  await somebody(treasuryOfficeName, {firstName: 'มานะ', surname: 'อดทน'})
+  await somebody(treasuryOfficeName, {firstName: 'ปิติ', surname: 'รับจ้าง', personnelType: 'พนักงานราชการ'})
+  const officialId = await insertTestOfficial(deps, id(treasuryOfficeName), {firstName: 'สมใจ', surname: 'งานบุคคล'})
+  const keeper = await createTestPerson(deps, {roles: ['hr-officer'], unitId: id(provinceName), officialId})
   const file = await deps.db.selectFrom('official').selectAll().where('id', '=', head.id).executeTakeFirstOrThrow()
   const rows = [
     ['ใครเอ่ย ไม่มีตัว,80,,', /ไม่พบบุคคลนี้ในทะเบียน/],
@@ -143,18 +143,18 @@ test('an imported result replaces an unscored appraisal form, and cannot be with
 test('results cannot be imported before the round ends, and an agency’s HR cannot see the province’s scans', async (t) => {
   const {deps, nobody, id, path, upload} = await announcedRound(t, '2027-01-25')
   t.is((await upload(['วีระ ขยันยิ่ง,80,,'])).status, 409)
-  const {cookie} = await person(deps, {
+  const {cookie} = await createTestPerson(deps, {
     roles: ['hr-officer'],
-    unitId: id(treasury),
-    officialId: await insertTestOfficial(deps, id(treasury)),
+    unitId: id(treasuryOfficeName),
+    officialId: await insertTestOfficial(deps, id(treasuryOfficeName)),
   })
   t.is(await readLastActionSignedOnPaper(nobody.as(cookie), path), undefined)
 })
 
 test('the uploader of a score workbook and its scan loses access to both after leaving HR', async (t) => {
   const {deps, nobody, id, preview, row} = await announcedRound(t)
-  const officialId = await insertTestOfficial(deps, id(treasury), {firstName: 'ผู้ส่ง'})
-  const sender = await person(deps, {roles: ['hr-officer'], unitId: id(provinceName), officialId})
+  const officialId = await insertTestOfficial(deps, id(treasuryOfficeName), {firstName: 'ผู้ส่ง'})
+  const sender = await createTestPerson(deps, {roles: ['hr-officer'], unitId: id(provinceName), officialId})
   const client = nobody.as(sender.cookie)
   await (await preview(['วีระ ขยันยิ่ง,91.5,,'], client)).apply()
   const files = await deps.db.selectFrom('file').select('id').where('storedBy', '=', sender.accountId).execute()
@@ -162,7 +162,7 @@ test('the uploader of a score workbook and its scan loses access to both after l
   t.deepEqual(await statuses(), [200, 200])
   await endRoles(deps, sender.accountId)
   t.deepEqual(await statuses(), [404, 404])
-  const auditor = await person(deps, {roles: ['chief-auditor'], unitId: id(provinceName)})
+  const auditor = await createTestPerson(deps, {roles: ['chief-auditor'], unitId: id(provinceName)})
   for (const who of [sender, auditor])
     t.is(
       await recordKinds(deps)

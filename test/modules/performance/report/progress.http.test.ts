@@ -3,9 +3,9 @@ import {verifyTrail} from '#services/seals'
 import {htmlProblems} from '../../../support/html.ts'
 import {
   agreementIndicatorInputs,
-  agreementOffice,
   postExpectingRedirect,
   readAgreementPage,
+  setUpAgreementOffice,
 } from '../../../support/performance/agreements.ts'
 import {insertTestOfficial} from '../../../support/personnel/officials.ts'
 import {sampleFileBytes} from '../../../support/services/files.ts'
@@ -15,7 +15,7 @@ import {readApprovalPage, signRequestOnScreen} from '../../../support/services/p
 const april = {today: '2027-04-05'}
 
 test('results are reported with evidence, scored by interpolating between target levels, and submitted as a self-assessment', async (t) => {
-  const office = await agreementOffice(t, april)
+  const office = await setUpAgreementOffice(t, april)
   const {head, clerk, hr, governor, deps} = office
   const path = await office.signed()
   t.regex((await clerk.client.get('/')).text, /ส่งรายงานผลตามคำรับรอง/)
@@ -53,7 +53,7 @@ test('results are reported with evidence, scored by interpolating between target
 })
 
 test('when two users report the same result, the second gets a conflict that shows both values', async (t) => {
-  const {head, clerk, signed} = await agreementOffice(t, april)
+  const {head, clerk, signed} = await setUpAgreementOffice(t, april)
   const [{href}] = (await readAgreementPage(clerk, await signed())).indicators
   await postExpectingRedirect(t, clerk.client, `${href}/results/6`, {value: '82', version: '0'})
   const late = await head.client.post(`${href}/results/6`, {value: '83', version: '0'})
@@ -65,7 +65,7 @@ test('when two users report the same result, the second gets a conflict that sho
 })
 
 test('the owner of an indicator can report its results, but cannot open the rest of the agreement', async (t) => {
-  const office = await agreementOffice(t, april)
+  const office = await setUpAgreementOffice(t, april)
   const {hr, staff, deps, unitId} = office
   const officialId = await insertTestOfficial(deps, unitId, {firstName: 'ห้า', surname: 'รับผิดชอบ'})
   const owner = await staff(null, 'นายห้า', {officialId})
@@ -90,7 +90,7 @@ test('the owner of an indicator can report its results, but cannot open the rest
 })
 
 test('a mid-period change does not affect the signed agreement until both parties have signed the change', async (t) => {
-  const office = await agreementOffice(t, april)
+  const office = await setUpAgreementOffice(t, april)
   const {hr, head, governor} = office
   const path = await office.signed()
   const [first, , third] = (await readAgreementPage(hr, path)).indicators
@@ -131,7 +131,7 @@ test('a mid-period change does not affect the signed agreement until both partie
 })
 
 test('a change to an agreement that one party declines to sign can be revised or withdrawn', async (t) => {
-  const office = await agreementOffice(t, april)
+  const office = await setUpAgreementOffice(t, april)
   const {hr, head} = office
   const path = await office.signed()
   const version = async () => String((await office.pageVersion(path)).version)

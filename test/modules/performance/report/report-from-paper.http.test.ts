@@ -1,14 +1,14 @@
 import test from 'ava'
 import {
   agreementIndicatorInputs,
-  agreementOffice,
   postExpectingRedirect,
   readAgreementPage,
+  setUpAgreementOffice,
 } from '../../../support/performance/agreements.ts'
 import {readLastActionSignedOnPaper, sendWithScan} from '../../../support/performance/paper-rounds.ts'
 
 test('an agency’s report recorded from paper counts as submitted on the date of its letter, until it is reopened', async (t) => {
-  const {deps, hr, head, drafted} = await agreementOffice(t, {today: '2027-04-20'})
+  const {deps, hr, head, drafted} = await setUpAgreementOffice(t, {today: '2027-04-20'})
   const path = await drafted()
   for (const each of agreementIndicatorInputs) await postExpectingRedirect(t, hr.client, `${path}/indicators`, each)
   await sendWithScan(hr.client, `${path}/from-paper`, {doneOn: '15/10/2569', signer: 'นายลงนาม ด้วยปากกา'})

@@ -4,7 +4,7 @@ import {provinceOfUnit} from '#modules/personnel/unit/unit.store.ts'
 import {type Client, serve, testDeps} from '../../../support/app.ts'
 import {consoleCaller} from '../../../support/console.ts'
 import {htmlProblems} from '../../../support/html.ts'
-import {person} from '../../../support/people.ts'
+import {createTestPerson} from '../../../support/people.ts'
 import {insertOfficialFromForm, prefilledValues} from '../../../support/personnel/official-form.ts'
 import {treasuryOfficeName} from '../../../support/personnel/personnel-file.ts'
 import {insertExampleUnits} from '../../../support/personnel/province.ts'
@@ -18,11 +18,11 @@ async function house(t: ExecutionContext) {
   const official = await insertOfficialFromForm(deps, 1, id(treasuryOfficeName))
   const officer = await insertOfficialFromForm(deps, 2, id(treasuryOfficeName))
   const unitId = units[0]?.id ?? ''
-  await person(deps, {roles: ['governor'], unitId, name: 'นายวิชัย ปกครองดี'})
+  await createTestPerson(deps, {roles: ['governor'], unitId, name: 'นายวิชัย ปกครองดี'})
   const client = await serve(t, deps)
-  const owner = client.as((await person(deps, {officialId: official.id})).cookie)
-  const hr = client.as((await person(deps, {roles: ['hr-officer'], unitId, officialId: officer.id})).cookie)
-  const auditor = client.as((await person(deps, {roles: ['auditor'], unitId})).cookie)
+  const owner = client.as((await createTestPerson(deps, {officialId: official.id})).cookie)
+  const hr = client.as((await createTestPerson(deps, {roles: ['hr-officer'], unitId, officialId: officer.id})).cookie)
+  const auditor = client.as((await createTestPerson(deps, {roles: ['auditor'], unitId})).cookie)
   const base = `/personnel/officials/${official.id}`
   return {deps, official, officer, owner, hr, auditor, base}
 }
@@ -87,7 +87,10 @@ test('an official requests a salary certificate, HR issues it with a number, and
 test('after HR issues a certificate, the print page offers the next request and leads back to Today', async (t) => {
   const {deps, officer, owner, base} = await house(t)
   for (const purpose of ['สินเชื่อ', 'วีซ่า']) await owner.post(`${base}/certificates`, {purpose})
-  const {cookie} = await person(deps, {roles: ['hr-officer'], unitId: await provinceOfUnit(deps.db, officer.unitId)})
+  const {cookie} = await createTestPerson(deps, {
+    roles: ['hr-officer'],
+    unitId: await provinceOfUnit(deps.db, officer.unitId),
+  })
   const hr = (await serve(t, deps, {countsTasks: true})).as(cookie)
   const [first, second] = await waiting(hr)
   await hr.get('/')

@@ -2,7 +2,7 @@ import test, {type ExecutionContext} from 'ava'
 import type {Role} from '#core'
 import {addMonths} from '#thai'
 import {serve, testDay, testDeps} from '../../../support/app.ts'
-import {person} from '../../../support/people.ts'
+import {createTestPerson} from '../../../support/people.ts'
 import {insertOfficialFromForm} from '../../../support/personnel/official-form.ts'
 import {treasuryOfficeName} from '../../../support/personnel/personnel-file.ts'
 import {insertExampleUnits} from '../../../support/personnel/province.ts'
@@ -21,7 +21,8 @@ async function house(t: ExecutionContext) {
   const {id, units} = await insertExampleUnits(deps)
   const provinceId = units[0]?.provinceId ?? ''
   const served = await serve(t, deps)
-  const as = async (role: Role, unitId = provinceId) => served.as((await person(deps, {roles: [role], unitId})).cookie)
+  const as = async (role: Role, unitId = provinceId) =>
+    served.as((await createTestPerson(deps, {roles: [role], unitId})).cookie)
   const hr = await as('hr-head')
   let number = 0
   const employed = async (firstName: string, to: string | null, from = '2023-10-01') => {

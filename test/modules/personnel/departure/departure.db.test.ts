@@ -5,7 +5,7 @@ import {
   atWorkStatus,
   firstMoveDateSql,
   isOutOfServiceOn,
-  leftService,
+  leftServiceStatus,
   listMoveDates,
   loadLastServiceDayLookup,
   loadServiceTimeline,
@@ -47,7 +47,7 @@ test('SQL queries and in-memory functions agree on who is out of service and who
     validFrom: fc.constantFrom(null, ...days),
     supersededAt: fc.constantFrom(null, null, null, recordedAt),
     pending: fc.constantFrom(0, 1),
-    status: fc.constantFrom(atWorkStatus, leftService, suspendedStatus),
+    status: fc.constantFrom(atWorkStatus, leftServiceStatus, suspendedStatus),
     unit,
   })
   const property = fc.asyncProperty(fc.array(change, {maxLength: 7}), unit, async (changes, awayFrom) => {

@@ -1,13 +1,13 @@
 import test from 'ava'
 import fc from 'fast-check'
-import {calculateMergedFile, type MergeableFile} from '#modules/personnel/duplicate/duplicate.actions.ts'
+import {calculateMergedFile, type PersonnelFileToMerge} from '#modules/personnel/duplicate/duplicate.actions.ts'
 import type {OfficialRow} from '#modules/personnel/official/official-row.ts'
 import {addDays} from '#thai'
 
 const times = {today: '2027-01-15', now: '2027-01-15T03:00:00.000Z'}
 type Pay = [day: string | null, salary: number | null]
 
-function fileOf(id: string, pays: Pay[], more: Partial<OfficialRow> = {}): MergeableFile {
+function fileOf(id: string, pays: Pay[], more: Partial<OfficialRow> = {}): PersonnelFileToMerge {
   const person = {firstName: 'สมชาย', surname: 'ใจดี', birthDate: '1988-03-05', enteredOn: '2012-10-01', ...more}
   const salary = pays.map(([validFrom, salary], at) => {
     const dated = {id: `${id}${at}`, officialId: id, validFrom, pending: 0, recordedAt: times.now, supersededAt: null}
@@ -56,7 +56,11 @@ test('earlier service in another staff category does not change the merged file�
 })
 
 test('an official who left by order and returned on the same date is in service after the merger', (t) => {
-  const withStatus = (file: MergeableFile, validFrom: string | null, status: OfficialRow['status']): MergeableFile => {
+  const withStatus = (
+    file: PersonnelFileToMerge,
+    validFrom: string | null,
+    status: OfficialRow['status'],
+  ): PersonnelFileToMerge => {
     const dated = {id: file.row.id, officialId: file.row.id, pending: 0, recordedAt: times.now, supersededAt: null}
     return {row: {...file.row, status}, rows: {...file.rows, status: [{...dated, validFrom, status}]}}
   }

@@ -1,17 +1,17 @@
 import test from 'ava'
 import {asUntypedDatabase, type Deps} from '#core'
 import {newId} from '#lib'
-import {officialReferences} from '#modules/personnel/duplicate/references.ts'
+import {columnsReferencingOfficials} from '#modules/personnel/duplicate/references.ts'
 import {loadOfficialDatedRows} from '#modules/personnel/official/official-file.store.ts'
 import {listServiceBreaksFromFile} from '#modules/personnel/official/tenure/index.ts'
 import {verifyTrail} from '#services/seals'
 import type {Client} from '../../../support/app.ts'
 import {serve} from '../../../support/app.ts'
 import {onceOf} from '../../../support/database.ts'
-import {exampleProvince, seeded} from '../../../support/example.ts'
+import {createSeededTestDeps, exampleProvince} from '../../../support/example.ts'
 import {htmlProblems} from '../../../support/html.ts'
 import {docketOffice} from '../../../support/integrity/dockets.ts'
-import {person, signedInClient} from '../../../support/people.ts'
+import {createTestPerson, signedInClient} from '../../../support/people.ts'
 import {
   loadOfficialAppraisal,
   openTestAppraisalRound,
@@ -39,7 +39,7 @@ async function confirm(hr: Client, path: string) {
 /** Lists the columns, as `table.column`, that still reference the official. */
 async function naming({db}: Deps, id: string): Promise<string[]> {
   const found = []
-  for (const {table, column} of officialReferences) {
+  for (const {table, column} of columnsReferencingOfficials) {
     const rows = asUntypedDatabase(db).selectFrom(table as 'any')
     if (await rows.select(column).where(column, 'like', `%${id}%`).executeTakeFirst()) found.push(`${table}.${column}`)
   }
@@ -263,7 +263,7 @@ test('voiding a file deletes it with its documents, frees its national ID, and r
 test('a file that an order or an account references cannot be voided', async (t) => {
   const {deps, hr, official, draft, file} = await setUpPersonnelOrderOffice(t)
   await draft({}, {toSalary: '26,000'})
-  await person(deps, {officialId: official.id})
+  await createTestPerson(deps, {officialId: official.id})
   const {status, text} = await confirm(hr, voiding(official.id))
   t.is(status, 409)
   t.regex(text, /บัญชีผู้ใช้: มีรายการที่อ้างถึง.*รายชื่อในคำสั่ง: มีรายการที่อ้างถึง/s)
@@ -282,7 +282,7 @@ test('a docket does not prevent voiding the accused’s file, and keeps the accu
 onceOf(test)(
   'officials of the example province who have an account, a committee seat or a docket can be merged into a new file',
   async (t) => {
-    const deps = await seeded(t, exampleProvince)
+    const deps = await createSeededTestDeps(t, exampleProvince)
     const hr = await signedInClient(deps, await serve(t, deps), 'hr-head')
     const {db} = deps
     const barred = db.selectFrom('auditorAcknowledgement').select('officialId')

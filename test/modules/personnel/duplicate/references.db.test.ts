@@ -2,14 +2,14 @@ import test from 'ava'
 import {type Kysely, sql} from 'kysely'
 import {type Database, readSchemaLines} from '#core'
 import {housekeepingTables} from '#core/transaction.ts'
-import {officialReferences, unchangedOfficialReferences} from '#modules/personnel/duplicate/references.ts'
+import {columnsReferencingOfficials, referencesKeepingOldOfficialId} from '#modules/personnel/duplicate/references.ts'
 import {freshDatabase, onceOf} from '../../../support/database.ts'
-import {exampleProvince, seeded} from '../../../support/example.ts'
+import {createSeededTestDeps, exampleProvince} from '../../../support/example.ts'
 
 const once = onceOf(test)
 const camel = (name: string) => name.replace(/_(.)/g, (_, letter: string) => letter.toUpperCase())
 const nameOf = ({table, column = 'officialId'}: {table: string; column?: string}) => `${camel(table)}.${camel(column)}`
-const listed = new Set([...officialReferences, ...unchangedOfficialReferences].map(nameOf))
+const listed = new Set([...columnsReferencingOfficials, ...referencesKeepingOldOfficialId].map(nameOf))
 const advice = 'add them to src/modules/personnel/duplicate/references.ts'
 
 const columnsOf = async (db: Kysely<Database>) =>
@@ -36,8 +36,8 @@ once(
     t.deepEqual(missing, [], advice)
     t.deepEqual([...listed.difference(new Set(all.map(nameOf)))], [], 'these are not in the schema')
     const stuck = [
-      ...officialReferences.filter(({group}) => group === 'uncleared'),
-      ...unchangedOfficialReferences,
+      ...columnsReferencingOfficials.filter(({group}) => group === 'uncleared'),
+      ...referencesKeepingOldOfficialId,
     ].map(nameOf)
     t.deepEqual([...new Set(stuck).intersection(new Set(referring))], [], 'their foreign key would stop a merger')
   },
@@ -49,8 +49,10 @@ once(
     const {rows} = await sql<{table: string; columns: string}>`select t.name as "table", group_concat(c.name) as columns
     from sqlite_schema t, pragma_index_list(t.name) i, pragma_index_info(i.name) c
     where t.type = 'table' and i."unique" group by t.name, i.name`.execute(await freshDatabase(t))
-    t.true(officialReferences.some(({table, onePer}) => onePer && rows.some((row) => camel(row.table) === table)))
-    const wrong = officialReferences.flatMap(({table, column, onePer}) =>
+    t.true(
+      columnsReferencingOfficials.some(({table, onePer}) => onePer && rows.some((row) => camel(row.table) === table)),
+    )
+    const wrong = columnsReferencingOfficials.flatMap(({table, column, onePer}) =>
       rows
         .map((row) => (camel(row.table) === table ? row.columns.split(',').map(camel) : []))
         .filter((columns) => columns.includes(column))
@@ -64,7 +66,7 @@ once(
 once(
   'every column that holds an official’s id in the example data is in the list of columns to update when personnel files are merged',
   async (t) => {
-    const {db} = await seeded(t, exampleProvince)
+    const {db} = await createSeededTestDeps(t, exampleProvince)
     const ids = new Set((await db.selectFrom('official').select('id').execute()).map(({id}) => id))
     const holding = []
     for (const {table, column} of await columnsOf(db)) {

@@ -3,7 +3,7 @@ import {transact} from '#core'
 import {recordAppraisalResults} from '#modules/personnel'
 import {serve, testDeps} from '../../../support/app.ts'
 import {consoleCaller} from '../../../support/console.ts'
-import {person} from '../../../support/people.ts'
+import {createTestPerson} from '../../../support/people.ts'
 import {insertOfficialFromForm} from '../../../support/personnel/official-form.ts'
 import {treasuryOfficeName} from '../../../support/personnel/personnel-file.ts'
 import {insertExampleUnits} from '../../../support/personnel/province.ts'
@@ -32,7 +32,7 @@ test('a round’s results are recorded in personnel files only once, and a resul
   t.is(await record('ดีมาก', '80.00'), 1)
 
   const client = await serve(t, deps)
-  const owner = client.as((await person(deps, {officialId: one.id})).cookie)
+  const owner = client.as((await createTestPerson(deps, {officialId: one.id})).cookie)
   const {items} = (await owner.getJson(`/personnel/officials/${one.id}/entries/appraisal`)).json()
   t.is(items.length, 1)
   t.like(items[0], {what: 'รอบที่ 2 ปีงบประมาณ 2569', from: '2026-09-30'})

@@ -12,7 +12,7 @@ import {addDays, type Day} from '#thai'
 import {field, parseFields} from '#web'
 import {testDay, testDeps} from '../../../support/app.ts'
 import {consoleCaller} from '../../../support/console.ts'
-import {propertyRunCount} from '../../../support/database.ts'
+import {getPropertyTestRunCount} from '../../../support/database.ts'
 import {quick} from '../../../support/marks.ts'
 import {insertOfficialFromForm} from '../../../support/personnel/official-form.ts'
 import {treasuryOfficeName} from '../../../support/personnel/personnel-file.ts'
@@ -109,7 +109,7 @@ test('after any sequence of changes to personnel file entries, queries by effect
             t.deepEqual(told.sort(), plainly(ledger, kind, asOf, knownOn), `${kind} ${asOf} ${knownOn}`)
           }
     }),
-    {numRuns: propertyRunCount(40)},
+    {numRuns: getPropertyTestRunCount(40)},
   )
 })
 

@@ -3,7 +3,7 @@ import type {Role} from '#core'
 import {entryKinds} from '#modules/personnel/entry/entry-kind.ts'
 import {type Client, serve, testDeps} from '../../../support/app.ts'
 import {htmlProblems} from '../../../support/html.ts'
-import {person} from '../../../support/people.ts'
+import {createTestPerson} from '../../../support/people.ts'
 import {insertOfficialFromForm} from '../../../support/personnel/official-form.ts'
 import {treasuryOfficeName} from '../../../support/personnel/personnel-file.ts'
 import {insertExampleUnits} from '../../../support/personnel/province.ts'
@@ -16,7 +16,9 @@ async function register(t: ExecutionContext) {
   const official = await insertOfficialFromForm(deps, 1, unitId)
   const client = await serve(t, deps)
   const as = async (role: Role | null, officialId: string | null = null): Promise<Client> =>
-    client.as((await person(deps, {roles: role ? [role] : [], unitId: role ? provinceId : null, officialId})).cookie)
+    client.as(
+      (await createTestPerson(deps, {roles: role ? [role] : [], unitId: role ? provinceId : null, officialId})).cookie,
+    )
   return {deps, official, as, base: `/personnel/officials/${official.id}`, unitId}
 }
 

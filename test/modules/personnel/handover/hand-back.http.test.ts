@@ -3,8 +3,8 @@ import {loadRecordEvents, translator} from '#core'
 import {listCommitteeMembersOn} from '#modules/committee/committee/member.store.ts'
 import {listGrantsHeldOn} from '#services/accounts'
 import {runJobs, scheduleJob} from '#services/jobs'
-import {auditOffice, type Staff} from '../../../support/audit/audit-office.ts'
-import {idFromPath, postAccepted, readPageJson} from '../../../support/audit/audit-plans.ts'
+import {type Staff, setUpAuditOffice} from '../../../support/audit/audit-office.ts'
+import {idFromPath, postAndAssertAccepted, readPageJson} from '../../../support/audit/audit-plans.ts'
 import {setUpWorkHandoverOffice} from '../../../support/personnel/handover.ts'
 import {recordAndEnforceOrder} from '../../../support/personnel/leaving.ts'
 import {prefilledValues} from '../../../support/personnel/official-form.ts'
@@ -20,7 +20,7 @@ async function choices(who: Pick<Staff, 'client'>, path: string, outcome: string
  * cancelled.
  */
 async function cancelled(t: ExecutionContext) {
-  const {deps, id, staff, governor} = await auditOffice(t, {today: '2027-01-15'})
+  const {deps, id, staff, governor} = await setUpAuditOffice(t, {today: '2027-01-15'})
   const home = id('สำนักงานจังหวัดมุกดาหาร')
   const officialId = await insertTestOfficial(deps, home, {firstName: 'มาลี'})
   const secretary = await staff('committee-secretary', 'มาลี', {officialId})
@@ -34,8 +34,8 @@ async function cancelled(t: ExecutionContext) {
   const hr = await staff('hr-head', 'ฝ่ายบุคคล')
   const fromDay = '5/1/2570'
   const head = {kind: 'screening', name: 'คณะกลั่นกรอง', letter: '1/2569', establishedOn: fromDay}
-  const committee = await postAccepted(t, secretary, '/committees', {...head, unitId: id('จังหวัดมุกดาหาร')})
-  await postAccepted(t, secretary, `${committee}/members`, {
+  const committee = await postAndAssertAccepted(t, secretary, '/committees', {...head, unitId: id('จังหวัดมุกดาหาร')})
+  await postAndAssertAccepted(t, secretary, `${committee}/members`, {
     way: 'official',
     capacity: 'secretary',
     officialId,
@@ -50,11 +50,14 @@ async function cancelled(t: ExecutionContext) {
   )
   const path = `/personnel/officials/${officialId}/handover`
   for (const who of [admin, secretary])
-    await postAccepted(t, who, path, {...prefilledValues((await readPageJson(who, path)).form), successor: 'มานะ ใจดี'})
+    await postAndAssertAccepted(t, who, path, {
+      ...prefilledValues((await readPageJson(who, path)).form),
+      successor: 'มานะ ใจดี',
+    })
   async function confirm() {
     const grants = deps.db.selectFrom('roleGrant').select('id').where('awaitsSecond', '=', 1)
     const grant = await grants.orderBy('id', 'desc').executeTakeFirstOrThrow()
-    await postAccepted(t, governor, `/accounts/grants/${grant.id}/confirmation`, {version: '1'})
+    await postAndAssertAccepted(t, governor, `/accounts/grants/${grant.id}/confirmation`, {version: '1'})
   }
   await confirm()
   await recordAndEnforceOrder(t, deps, hr.client, {kind: 'cancel', number: '78', correctsOrderId: idFromPath(order)})
@@ -77,12 +80,12 @@ for (const today of ['2027-01-15', '2027-03-01', '2027-06-01'])
     const role = await choices(admin, path, 'back')
     await secretary.client.post(`${path}/return`, role)
     t.deepEqual(await holders(), ['มานะ 2027-12-31'])
-    await postAccepted(t, admin, `${path}/return`, role)
+    await postAndAssertAccepted(t, admin, `${path}/return`, role)
     t.deepEqual(await holders(), [])
     await confirm()
     t.deepEqual(await holders(), ['มาลี 2027-12-31'])
     t.true(await hasTask(hr))
-    await postAccepted(
+    await postAndAssertAccepted(
       t,
       secretary,
       `${path}/return`,
@@ -122,7 +125,7 @@ for (const outcome of ['keep', 'returned'])
 test('for a committee seat held by virtue of a position, the page says that the start date applies to the position, not to the current office holder', async (t) => {
   const {secretary, committee} = await cancelled(t)
   t.notRegex((await secretary.client.get(committee)).text, /เป็นกรรมการโดยตำแหน่ง/)
-  await postAccepted(t, secretary, `${committee}/members`, {
+  await postAndAssertAccepted(t, secretary, `${committee}/members`, {
     way: 'post',
     capacity: 'chair',
     positionId: 'governor',

@@ -2,7 +2,7 @@ import {readFileSync} from 'node:fs'
 import test from 'ava'
 import {modules} from '#app/modules.ts'
 import {snakeCase} from '#core/db/camel-case.ts'
-import {officialReferences} from '#modules/personnel/duplicate/references.ts'
+import {columnsReferencingOfficials} from '#modules/personnel/duplicate/references.ts'
 
 /**
  * Database columns that name a person but need no handover when that person leaves, grouped by the reason. `*` matches
@@ -64,7 +64,7 @@ const excused = Object.values(reasons).flatMap((list) => list.split(' '))
 
 test('every database column that may name a responsible person is either covered by handovers or listed as exempt with a reason', async (t) => {
   const listed = new Set([...excused, ...(await declared()).flatMap(([, kind]) => kind.columns)])
-  const ofOfficials = officialReferences.map(({table, column}) => `${snakeCase(table)}.${snakeCase(column)}`)
+  const ofOfficials = columnsReferencingOfficials.map(({table, column}) => `${snakeCase(table)}.${snakeCase(column)}`)
   const naming = columns.filter(({name, whole}) => personal.test(name) || ofOfficials.includes(whole))
   t.true(naming.length > 100)
   t.deepEqual(

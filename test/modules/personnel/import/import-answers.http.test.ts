@@ -5,7 +5,7 @@ import {runJobs} from '#services/jobs'
 import {type Client, serve, testDeps} from '../../../support/app.ts'
 import {consoleCaller} from '../../../support/console.ts'
 import {applyTableLayouts, readCleanTable, writeThirdPartyWorkbook} from '../../../support/formats/table-forms.ts'
-import {person as account} from '../../../support/people.ts'
+import {createTestPerson} from '../../../support/people.ts'
 import {
   buildPersonnelWorkbook,
   personnelWorkbookRow,
@@ -26,7 +26,7 @@ async function desk(t: ExecutionContext) {
   const {id} = await insertExampleUnits(deps)
   const nobody = await serve(t, deps)
   const as = async (role: Role, unit = 'จังหวัดมุกดาหาร') =>
-    nobody.as((await account(deps, {roles: [role], unitId: id(unit)})).cookie)
+    nobody.as((await createTestPerson(deps, {roles: [role], unitId: id(unit)})).cookie)
   async function page(client: Client, address: string | null) {
     await runJobs(deps)
     return (await client.getJson(address ?? '')).json()
@@ -137,7 +137,7 @@ test('values that empty cells would delete are counted before anything is writte
 test('a user can read a table that they uploaded only while their role covers its subject area, such as audit or personnel', async (t) => {
   const deps = await testDeps(t)
   const {id} = await insertExampleUnits(deps)
-  const {caller, accountId} = await account(deps, {roles: ['auditor'], unitId: id('จังหวัดมุกดาหาร')})
+  const {caller, accountId} = await createTestPerson(deps, {roles: ['auditor'], unitId: id('จังหวัดมุกดาหาร')})
   const reads = (area: string) =>
     can(caller.ability, 'read', 'SentTable', {area, accountId, unitId: id('หน่วยงานตรวจสอบภายใน')})
   t.deepEqual(['audit', 'personnel'].map(reads), [true, false])

@@ -7,7 +7,7 @@ import {changeSetting} from '#services/settings'
 import {type Client, serve, testDeps} from '../../../support/app.ts'
 import {consoleCaller} from '../../../support/console.ts'
 import {buildTestZip} from '../../../support/formats/zip.ts'
-import {person as account} from '../../../support/people.ts'
+import {createTestPerson} from '../../../support/people.ts'
 import {
   buildPersonnelWorkbook,
   personnelWorkbookRow,
@@ -18,7 +18,7 @@ import {insertExampleUnits} from '../../../support/personnel/province.ts'
 async function clerk(t: ExecutionContext): Promise<{deps: Deps; client: Client}> {
   const deps = await testDeps(t)
   const {id} = await insertExampleUnits(deps)
-  const {cookie} = await account(deps, {roles: ['hr-officer'], unitId: id(treasuryOfficeName)})
+  const {cookie} = await createTestPerson(deps, {roles: ['hr-officer'], unitId: id(treasuryOfficeName)})
   return {deps, client: (await serve(t, deps)).as(cookie)}
 }
 

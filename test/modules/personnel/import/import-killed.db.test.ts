@@ -7,7 +7,7 @@ import {scheduleImportJob} from '#modules/personnel/import/import.actions.ts'
 import {runJobs} from '#services/jobs'
 import {depsWithDatabase, serve} from '../../../support/app.ts'
 import {freshDatabaseUrl} from '../../../support/database.ts'
-import {person as account} from '../../../support/people.ts'
+import {createTestPerson} from '../../../support/people.ts'
 import {
   buildPersonnelWorkbook,
   personnelWorkbookRow,
@@ -24,7 +24,7 @@ async function sent(t: ExecutionContext) {
   t.teardown(() => db.destroy())
   const deps = depsWithDatabase(db)
   const {id} = await insertExampleUnits(deps)
-  const {caller, cookie} = await account(deps, {roles: ['hr-officer'], unitId: id(treasuryOfficeName)})
+  const {caller, cookie} = await createTestPerson(deps, {roles: ['hr-officer'], unitId: id(treasuryOfficeName)})
   const bytes = await buildPersonnelWorkbook(Array.from({length: many}, (_, at) => personnelWorkbookRow(at)))
   const client = (await serve(t, deps)).as(cookie)
   const {location} = await client.upload('/personnel/imports', {}, {field: 'file', name: 'บุคลากร.xlsx', bytes})

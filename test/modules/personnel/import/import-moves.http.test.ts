@@ -6,7 +6,7 @@ import {runJobs} from '#services/jobs'
 import {changeSetting} from '#services/settings'
 import {serve, testDeps} from '../../../support/app.ts'
 import {consoleCaller} from '../../../support/console.ts'
-import {person as account} from '../../../support/people.ts'
+import {createTestPerson} from '../../../support/people.ts'
 import {
   buildPersonnelWorkbook,
   type PersonnelWorkbookRow,
@@ -21,7 +21,7 @@ const book = (more: (at: number) => PersonnelWorkbookRow, count = many) =>
 async function house(t: ExecutionContext, first: (at: number) => PersonnelWorkbookRow = () => ({})) {
   const deps = await testDeps(t)
   const {id, units} = await insertExampleUnits(deps)
-  const hr = await account(deps, {roles: ['hr-head'], unitId: units[0]?.provinceId ?? ''})
+  const hr = await createTestPerson(deps, {roles: ['hr-head'], unitId: units[0]?.provinceId ?? ''})
   await importOfficials(deps, await consoleCaller(deps), await book(first))
   const client = (await serve(t, deps)).as(hr.cookie)
   const sent = async (bytes: Uint8Array) => {

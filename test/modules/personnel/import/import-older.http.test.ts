@@ -4,7 +4,7 @@ import {runJobs} from '#services/jobs'
 import {serve, testDeps} from '../../../support/app.ts'
 import {consoleCaller} from '../../../support/console.ts'
 import {htmlProblems} from '../../../support/html.ts'
-import {person as account} from '../../../support/people.ts'
+import {createTestPerson} from '../../../support/people.ts'
 import {postOfficialCorrection} from '../../../support/personnel/official-form.ts'
 import {
   buildPersonnelWorkbook,
@@ -17,7 +17,9 @@ import {insertExampleUnits} from '../../../support/personnel/province.ts'
 async function register(t: ExecutionContext, people = [personnelWorkbookRow(1)]) {
   const deps = await testDeps(t)
   const {id} = await insertExampleUnits(deps)
-  const hr = (await serve(t, deps)).as((await account(deps, {roles: ['hr-head'], unitId: id('จังหวัดมุกดาหาร')})).cookie)
+  const hr = (await serve(t, deps)).as(
+    (await createTestPerson(deps, {roles: ['hr-head'], unitId: id('จังหวัดมุกดาหาร')})).cookie,
+  )
   const command = async (rows: PersonnelWorkbookRow[], answers = {}) =>
     importOfficials(deps, await consoleCaller(deps), await buildPersonnelWorkbook(rows), {answers})
   await command(people)

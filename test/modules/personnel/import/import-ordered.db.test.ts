@@ -12,7 +12,7 @@ import {putRecordedOrderInForce} from '#modules/personnel/order/order.actions.ts
 import {type JobRun, runJobs} from '#services/jobs'
 import {serve, testDeps} from '../../../support/app.ts'
 import {consoleCaller} from '../../../support/console.ts'
-import {person as account} from '../../../support/people.ts'
+import {createTestPerson} from '../../../support/people.ts'
 import {orderHeadingInput, orderLineInput} from '../../../support/personnel/orders.ts'
 import {
   buildPersonnelWorkbook,
@@ -28,7 +28,7 @@ async function house(t: ExecutionContext) {
   const deps = await testDeps(t)
   const {id, units} = await insertExampleUnits(deps)
   const provinceId = units[0]?.provinceId ?? ''
-  const hr = await account(deps, {roles: ['hr-head'], unitId: provinceId})
+  const hr = await createTestPerson(deps, {roles: ['hr-head'], unitId: provinceId})
   const caller = await consoleCaller(deps)
   const send = async (...people: PersonnelWorkbookRow[]) =>
     importOfficials(deps, caller, await buildPersonnelWorkbook(people))

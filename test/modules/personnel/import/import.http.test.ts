@@ -7,7 +7,7 @@ import {runJobs, scheduleJob} from '#services/jobs'
 import {type Client, serve, testDeps} from '../../../support/app.ts'
 import {consoleCaller} from '../../../support/console.ts'
 import {parseSheet} from '../../../support/formats/sheet.ts'
-import {person as account} from '../../../support/people.ts'
+import {createTestPerson} from '../../../support/people.ts'
 import {
   allWorkbookFields,
   buildPersonnelWorkbook,
@@ -31,7 +31,7 @@ async function hrOffice(t: ExecutionContext): Promise<Office> {
   const deps = await testDeps(t)
   const {id} = await insertExampleUnits(deps)
   const unitId = id(treasuryOfficeName)
-  const {cookie} = await account(deps, {roles: ['hr-officer'], unitId, name: 'สุดา ผู้ส่งไฟล์'})
+  const {cookie} = await createTestPerson(deps, {roles: ['hr-officer'], unitId, name: 'สุดา ผู้ส่งไฟล์'})
   const client = (await serve(t, deps)).as(cookie)
   const register = async (people: PersonnelWorkbookRow[]) => {
     await importOfficials(deps, await consoleCaller(deps), await buildPersonnelWorkbook(people))
@@ -223,7 +223,7 @@ test('when two users import the same rows, the second sees a conflict and no off
   const at = await hrOffice(t)
   const people = [personnelWorkbookRow(1), personnelWorkbookRow(2)]
   const mine = await previewed(at, people)
-  const other = await account(at.deps, {roles: ['hr-officer'], unitId: at.unitId})
+  const other = await createTestPerson(at.deps, {roles: ['hr-officer'], unitId: at.unitId})
   const theirs = {...at, client: at.client.as(other.cookie)}
   const path = await previewed(theirs, people)
   await press(at, mine, 'application')
@@ -254,7 +254,7 @@ test('an import cannot be undone once an official that it created has an account
   const address = await previewed(at, [personnelWorkbookRow(1)])
   await press(at, address, 'application')
   const [official] = await officials(at)
-  await account(at.deps, {officialId: official?.id ?? null})
+  await createTestPerson(at.deps, {officialId: official?.id ?? null})
   await press(at, address, 'reversal')
   t.regex((await page(at, address)).failed, /มีบัญชีผู้ใช้แล้ว/)
   t.is((await officials(at)).length, 1)
@@ -344,13 +344,13 @@ test('a workbook without a required heading is shown as unreadable, with the mis
 test('imports are closed to non-registrars, and the head of HR can view but not apply another user’s import', async (t) => {
   const at = await hrOffice(t)
   const path = await previewed(at, [personnelWorkbookRow(1)])
-  const head = await account(at.deps, {roles: ['unit-head'], unitId: at.unitId})
+  const head = await createTestPerson(at.deps, {roles: ['unit-head'], unitId: at.unitId})
   const client = at.client.as(head.cookie)
   t.is((await client.get('/personnel/imports')).status, 403)
   t.is((await client.get(path)).status, 404)
   t.is((await sendBytes(client, await buildPersonnelWorkbook([personnelWorkbookRow(1)]))).status, 403)
   t.is((await client.post(`${path}/application`, {version: '2'})).status, 404)
-  const chief = await account(at.deps, {roles: ['hr-head'], unitId: at.unitId})
+  const chief = await createTestPerson(at.deps, {roles: ['hr-head'], unitId: at.unitId})
   t.is((await client.as(chief.cookie).get(path)).status, 200, 'the head of HR sees those of his units')
   t.is((await client.as(chief.cookie).post(`${path}/application`, {version: '2'})).status, 403)
 })

@@ -8,7 +8,7 @@ import {
   findFirstUnpaidDate,
 } from '#modules/personnel/leave/balance.ts'
 import type {LeaveLaw} from '#modules/personnel/leave/law.ts'
-import type {LeavePerson} from '#modules/personnel/leave/person.ts'
+import type {OfficialLeaveProfile} from '#modules/personnel/leave/person.ts'
 import {buildLeaveTotalRow, buildTestLeaveRow, weekdayCalendar} from '../../../support/personnel/leave-rows.ts'
 
 const numbers: Record<string, Record<string, number>> = {
@@ -29,11 +29,11 @@ const law: LeaveLaw = {
 }
 
 const employee = {personnelType: 'พนักงานราชการ'}
-const since = (enteredOn: string, more: Partial<LeavePerson> = {}): LeavePerson => ({
+const since = (enteredOn: string, more: Partial<OfficialLeaveProfile> = {}): OfficialLeaveProfile => ({
   ...{id: 'official', unitId: 'unit', name: 'สมชาย', personnelType: 'ข้าราชการ', enteredOn, servingSince: enteredOn},
   ...{hasLeft: false, breaks: [], postings: [], leaves: [], totals: [], ...more},
 })
-const vacationDays = (person: LeavePerson) => calculateLeaveBalance(person, 'vacation', 2570, law).days
+const vacationDays = (person: OfficialLeaveProfile) => calculateLeaveBalance(person, 'vacation', 2570, law).days
 
 test('a new official earns vacation for a fiscal year only after completing six months of service before the year’s last day', (t) => {
   t.is(vacationDays(since('2027-03-30')), 10)
@@ -149,7 +149,7 @@ test('paternity leave is paid through the thirtieth day after the birth', (t) =>
 })
 
 test('leave for ordination as a monk is paid for up to 120 days, only the first time and only after the minimum length of service', (t) => {
-  const unpaidFrom = (person: LeavePerson) =>
+  const unpaidFrom = (person: OfficialLeaveProfile) =>
     findFirstUnpaidDate(person, buildTestLeaveRow('ordination', '2027-03-01', '2027-07-31'), law)
   t.is(unpaidFrom(since('2026-03-01')), '2027-06-29')
   t.is(unpaidFrom(since('2026-03-02')), '2027-03-01')

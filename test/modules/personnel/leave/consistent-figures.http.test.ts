@@ -13,7 +13,7 @@ import {
 import {postAcceptedForm} from '../../../support/committee/meetings.ts'
 import {testRecordedByColumns} from '../../../support/compliance/rule-subjects.ts'
 import {htmlProblems} from '../../../support/html.ts'
-import {person} from '../../../support/people.ts'
+import {createTestPerson} from '../../../support/people.ts'
 import {moveOfficialToUnit, runJobsOrFail} from '../../../support/performance/appraisals.ts'
 import {insertTestLeave, setUpOfficeForLeaveTests} from '../../../support/personnel/leave.ts'
 import {insertTestOfficial} from '../../../support/personnel/officials.ts'
@@ -196,7 +196,7 @@ test('an official acting for the head in all matters can decide leave, only with
   const {deps, self, treasury, province, named} = await office(t)
   const at = await postAcceptedForm(t, self, ask, {kind: 'vacation', from: '1/2/2570'})
   async function acting(unitId: string, more = {}) {
-    const {cookie, accountId} = await person(deps, {})
+    const {cookie, accountId} = await createTestPerson(deps, {})
     const order = {orderNumber: '1/2570', orderedOn: '2027-01-04', fromDay: '2027-01-04', position: 'นักวิชาการคลัง'}
     const place = {accountId, unitId, agencies: JSON.stringify([unitId]), awaitsSecond: 0, version: 1}
     await deps.db

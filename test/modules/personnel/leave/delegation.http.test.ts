@@ -2,7 +2,7 @@ import test from 'ava'
 import {leavePath, officialLeavePath} from '#modules/personnel/leave/leave.ts'
 import {postAcceptedForm} from '../../../support/committee/meetings.ts'
 import {evaluateRuleOnDays, readStoredRuleResult} from '../../../support/compliance/rule-outcome.ts'
-import {person} from '../../../support/people.ts'
+import {createTestPerson} from '../../../support/people.ts'
 import {extractFieldError} from '../../../support/personnel/hr-papers.ts'
 import {insertTestLeave, setUpOfficeForLeaveTests} from '../../../support/personnel/leave.ts'
 
@@ -24,7 +24,7 @@ test('leave that a unit head approved beyond their delegated authority remains a
     'nothing shows that she had that power',
   )
   const {provinceId} = await deps.db.selectFrom('unit').select('provinceId').executeTakeFirstOrThrow()
-  await person(deps, {roles: ['deputy-governor'], unitId: provinceId, name: signed.decidedByName})
+  await createTestPerson(deps, {roles: ['deputy-governor'], unitId: provinceId, name: signed.decidedByName})
   await postAcceptedForm(t, clerk, mend, higher)
   t.deepEqual(await evaluateRuleOnDays(deps, rule, '2026-11-02', '2027-06-01'), ['met'])
 })

@@ -1,7 +1,7 @@
 import test from 'ava'
 import {leaveTotalsPath} from '#modules/personnel'
 import type {Client} from '../../../support/app.ts'
-import {person} from '../../../support/people.ts'
+import {createTestPerson} from '../../../support/people.ts'
 import {setUpOfficeForLeaveTests} from '../../../support/personnel/leave.ts'
 import {insertTestOfficial} from '../../../support/personnel/officials.ts'
 import {followToImportPreview, uploadAndPreview, uploadCsvLines} from '../../../support/services/sent-tables.ts'
@@ -55,7 +55,7 @@ test('the occasions and days of sick and personal leave are summed, and a table 
 
 test('a table uploaded by an API client is imported without a preview, and the response lists the ignored columns', async (t) => {
   const {deps, clerk, treasury} = await setUpOfficeForLeaveTests(t)
-  const {cookie} = await person(deps, {roles: ['agency-hr-clerk'], unitId: treasury})
+  const {cookie} = await createTestPerson(deps, {roles: ['agency-hr-clerk'], unitId: treasury})
   function send(name: string) {
     const body = new FormData()
     body.append('file', new Blob([`ชื่อ-สกุล,ลาป่วย,ลากิจ,ลาบวช\n${name},20,6,3`]), 'ก.csv')

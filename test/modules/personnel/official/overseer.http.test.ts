@@ -6,7 +6,7 @@ import {listRoleHolderIds} from '#services/accounts'
 import {type Client, serve, testDeps} from '../../../support/app.ts'
 import {consoleCaller} from '../../../support/console.ts'
 import {docketOffice} from '../../../support/integrity/dockets.ts'
-import {person, signedInClient} from '../../../support/people.ts'
+import {createTestPerson, signedInClient} from '../../../support/people.ts'
 import {setUpPersonnelOrderOffice} from '../../../support/personnel/hr-desk.ts'
 import {
   insertOfficialFromForm,
@@ -123,7 +123,7 @@ test('a merger of personnel files is rejected if it would remove an oversight of
 test('the first import raises no alert, while a later import cannot remove a governor and raises an alert when it adds one', async (t) => {
   const deps = await testDeps(t)
   const unitId = (await seedTestUnits(deps)).named('จังหวัดมุกดาหาร').id
-  const auditor = (await serve(t, deps)).as((await person(deps, {roles: ['chief-auditor'], unitId})).cookie)
+  const auditor = (await serve(t, deps)).as((await createTestPerson(deps, {roles: ['chief-auditor'], unitId})).cookie)
   const send = async (...rows: ReturnType<typeof personnelWorkbookRow>[]) =>
     importOfficials(deps, await consoleCaller(deps), await buildPersonnelWorkbook(rows), {})
   const top = {unit: provincialOffice, positionTitle: governor}

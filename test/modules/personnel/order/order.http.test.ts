@@ -5,7 +5,7 @@ import type {JobRun} from '#services/jobs'
 import {serve, testDeps} from '../../../support/app.ts'
 import {consoleCaller} from '../../../support/console.ts'
 import {quick} from '../../../support/marks.ts'
-import {person} from '../../../support/people.ts'
+import {createTestPerson} from '../../../support/people.ts'
 import {insertOfficialFromForm} from '../../../support/personnel/official-form.ts'
 import {treasuryOfficeName} from '../../../support/personnel/personnel-file.ts'
 import {insertExampleUnits} from '../../../support/personnel/province.ts'
@@ -15,7 +15,7 @@ async function house(t: ExecutionContext) {
   const {id, units} = await insertExampleUnits(deps)
   const provinceId = units[0]?.provinceId ?? ''
   const nobody = await serve(t, deps)
-  const as = async (role: Role) => nobody.as((await person(deps, {roles: [role], unitId: provinceId})).cookie)
+  const as = async (role: Role) => nobody.as((await createTestPerson(deps, {roles: [role], unitId: provinceId})).cookie)
   const hr = await as('hr-head')
   const official = await insertOfficialFromForm(deps, 1, id(treasuryOfficeName))
   return {deps, hr, governor: await as('governor'), deputy: await as('deputy-governor'), official, as, id}
@@ -55,7 +55,7 @@ test('the search for officials to add to an order excludes the HR officer’s ow
   const {location: order} = await hr.post('/personnel/orders', draft)
   const own = await insertOfficialFromForm(deps, 2, id(treasuryOfficeName), {firstName: 'สมชายชาญ'})
   const provinceId = id('จังหวัดมุกดาหาร')
-  const {cookie} = await person(deps, {roles: ['hr-officer'], unitId: provinceId, officialId: own.id})
+  const {cookie} = await createTestPerson(deps, {roles: ['hr-officer'], unitId: provinceId, officialId: own.id})
   const found = (await hr.as(cookie).getJson(`${order}/lines/new?q=สมชาย`)).json().form.fields.officialId.options
   t.deepEqual(
     found.map((each: {value: string}) => each.value),

@@ -1,7 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import {type Client, serve, testDeps} from '../../../support/app.ts'
 import {htmlProblems} from '../../../support/html.ts'
-import {person} from '../../../support/people.ts'
+import {createTestPerson} from '../../../support/people.ts'
 import {insertOfficialFromForm, prefilledValues} from '../../../support/personnel/official-form.ts'
 import {treasuryOfficeName} from '../../../support/personnel/personnel-file.ts'
 import {insertExampleUnits} from '../../../support/personnel/province.ts'
@@ -22,9 +22,9 @@ async function house(t: ExecutionContext) {
   const officer = await insertOfficialFromForm(deps, 3, id(treasuryOfficeName))
   const client = await serve(t, deps)
   const unitId = units[0]?.id ?? ''
-  const owner = client.as((await person(deps, {officialId: official.id})).cookie)
-  const stranger = client.as((await person(deps, {officialId: other.id})).cookie)
-  const hr = client.as((await person(deps, {roles: ['hr-officer'], unitId, officialId: officer.id})).cookie)
+  const owner = client.as((await createTestPerson(deps, {officialId: official.id})).cookie)
+  const stranger = client.as((await createTestPerson(deps, {officialId: other.id})).cookie)
+  const hr = client.as((await createTestPerson(deps, {roles: ['hr-officer'], unitId, officialId: officer.id})).cookie)
   const base = `/personnel/officials/${official.id}`
   return {deps, owner, stranger, hr, base, ownOfHr: `/personnel/officials/${officer.id}`}
 }

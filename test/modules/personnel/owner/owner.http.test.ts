@@ -1,7 +1,7 @@
 import test from 'ava'
 import type {Role} from '#core'
 import {serve, testDeps} from '../../../support/app.ts'
-import {person} from '../../../support/people.ts'
+import {createTestPerson} from '../../../support/people.ts'
 import {insertOfficialFromForm} from '../../../support/personnel/official-form.ts'
 import {treasuryOfficeName} from '../../../support/personnel/personnel-file.ts'
 import {insertExampleUnits} from '../../../support/personnel/province.ts'
@@ -12,9 +12,9 @@ test('an official certifies their own file, and sees how many changes followed a
   const official = await insertOfficialFromForm(deps, 1, id(treasuryOfficeName))
   const other = await insertOfficialFromForm(deps, 2, id(treasuryOfficeName))
   const client = await serve(t, deps)
-  const owner = client.as((await person(deps, {officialId: official.id})).cookie)
-  const stranger = client.as((await person(deps, {officialId: other.id})).cookie)
-  const hr = client.as((await person(deps, {roles: ['hr-officer'], unitId: units[0]?.id ?? ''})).cookie)
+  const owner = client.as((await createTestPerson(deps, {officialId: official.id})).cookie)
+  const stranger = client.as((await createTestPerson(deps, {officialId: other.id})).cookie)
+  const hr = client.as((await createTestPerson(deps, {roles: ['hr-officer'], unitId: units[0]?.id ?? ''})).cookie)
   const base = `/personnel/officials/${official.id}`
   for (const [reader, status] of [
     [stranger, 404],
@@ -43,11 +43,11 @@ test('work-related access to a personnel file is recorded in the trail once per 
   const official = await insertOfficialFromForm(deps, 1, id(treasuryOfficeName))
   const client = await serve(t, deps)
   const unitId = units[0]?.id ?? ''
-  const as = async (role: Role) => client.as((await person(deps, {roles: [role], unitId})).cookie)
+  const as = async (role: Role) => client.as((await createTestPerson(deps, {roles: [role], unitId})).cookie)
   const hr = await as('hr-officer')
   const governor = await as('governor')
   const auditor = await as('auditor')
-  const owner = client.as((await person(deps, {officialId: official.id})).cookie)
+  const owner = client.as((await createTestPerson(deps, {officialId: official.id})).cookie)
   const base = `/personnel/officials/${official.id}`
   for (const part of ['', '', '/record', '/entries/education', '/correction', '?asOf=2026-01-01'])
     t.is((await hr.get(base + part)).status, 200)

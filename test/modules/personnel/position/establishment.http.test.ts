@@ -11,7 +11,7 @@ import {loadPositionHoldings} from '#modules/personnel/position/position.store.t
 import {buildNewPositionRow} from '#modules/personnel/position/position.ts'
 import {serve, testDeps} from '../../../support/app.ts'
 import {consoleCaller} from '../../../support/console.ts'
-import {person} from '../../../support/people.ts'
+import {createTestPerson} from '../../../support/people.ts'
 import {insertTestOfficial} from '../../../support/personnel/officials.ts'
 import {positionInput} from '../../../support/personnel/positions.ts'
 import {seedTestUnits} from '../../../support/personnel/units.ts'
@@ -34,7 +34,7 @@ async function province(t: ExecutionContext) {
   const {named, units} = await seedTestUnits(deps)
   const caller = await consoleCaller(deps)
   const client = await serve(t, deps)
-  const {cookie} = await person(deps, {roles: ['hr-head'], unitId: named('จังหวัดมุกดาหาร').id})
+  const {cookie} = await createTestPerson(deps, {roles: ['hr-head'], unitId: named('จังหวัดมุกดาหาร').id})
   const add = (inputs: Parameters<typeof positionInput>[]) =>
     transact(deps, caller, (tx) => {
       const rows = inputs.map(([unitId, more]) => buildNewPositionRow(positionInput(unitId, more), tx.now))

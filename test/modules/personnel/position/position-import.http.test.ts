@@ -7,7 +7,7 @@ import {
 } from '#modules/personnel/position/position-import.ts'
 import {runJobs} from '#services/jobs'
 import {serve, testDeps} from '../../../support/app.ts'
-import {person} from '../../../support/people.ts'
+import {createTestPerson} from '../../../support/people.ts'
 import {insertTestOfficial} from '../../../support/personnel/officials.ts'
 import {seedTestUnits} from '../../../support/personnel/units.ts'
 
@@ -42,7 +42,7 @@ async function office(t: ExecutionContext) {
   const {named} = await seedTestUnits(deps)
   const server = await serve(t, deps)
   const sign = async (role: 'hr-officer' | 'agency-hr-clerk' | 'unit-head', unit: string) =>
-    server.as((await person(deps, {roles: [role], unitId: named(unit).id})).cookie)
+    server.as((await createTestPerson(deps, {roles: [role], unitId: named(unit).id})).cookie)
   const client = await sign('hr-officer', 'จังหวัดมุกดาหาร')
   const send = async (bytes: Uint8Array, by = client) =>
     by.upload('/personnel/positions/imports', {}, {field: 'file', name: 'ตำแหน่ง.xlsx', bytes})

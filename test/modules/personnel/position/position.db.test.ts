@@ -9,13 +9,13 @@ import {
   unfreezePosition,
 } from '#modules/personnel/position/position.actions.ts'
 import {
-  listPositionStates,
+  listPositionHistoryRows,
   loadCurrentPositionHolders,
   loadPositionHoldings,
   positions,
 } from '#modules/personnel/position/position.store.ts'
 import {testDeps} from '../../../support/app.ts'
-import {person} from '../../../support/people.ts'
+import {createTestPerson} from '../../../support/people.ts'
 import {insertTestOfficial} from '../../../support/personnel/officials.ts'
 import {positionInput} from '../../../support/personnel/positions.ts'
 import {seedTestUnits} from '../../../support/personnel/units.ts'
@@ -27,7 +27,7 @@ async function office(t: ExecutionContext) {
   const deps = await testDeps(t)
   const {named} = await seedTestUnits(deps)
   const unitId = named(treasury).id
-  const {caller} = await person(deps, {roles: ['hr-head'], unitId: named('จังหวัดมุกดาหาร').id})
+  const {caller} = await createTestPerson(deps, {roles: ['hr-head'], unitId: named('จังหวัดมุกดาหาร').id})
   const act = <T>(what: (tx: Tx) => Promise<T>) => transact(deps, caller, what)
   const refused = async (what: (tx: Tx) => Promise<unknown>) => {
     const error = await t.throwsAsync(act(what), {instanceOf: Refusal})
@@ -82,7 +82,7 @@ test('a change to a position applies from its date and keeps the history, while 
   await act((tx) =>
     changePosition(tx, id, {...input, title: 'เจ้าพนักงาน', manner: 'correction', since: null, version: 2}),
   )
-  const states = await listPositionStates(deps.db, id)
+  const states = await listPositionHistoryRows(deps.db, id)
   t.deepEqual(
     states.map(({validFrom, unitId, title}) => [validFrom, unitId, title]),
     [
@@ -119,7 +119,7 @@ test('for every role, the position list matches the row-level permission, and on
   const rows = await deps.db.selectFrom('position').selectAll().orderBy('id').execute()
   for (const role of roles)
     for (const unit of units.slice(0, 2)) {
-      const {caller} = await person(deps, {roles: [role], unitId: unit.id})
+      const {caller} = await createTestPerson(deps, {roles: [role], unitId: unit.id})
       const listed = await positions.all(deps.db, caller.ability).execute()
       t.deepEqual(
         listed.map(({id}) => id).sort(),

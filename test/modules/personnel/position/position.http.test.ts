@@ -1,7 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import type {Role} from '#core'
 import {serve, testDeps} from '../../../support/app.ts'
-import {person} from '../../../support/people.ts'
+import {createTestPerson} from '../../../support/people.ts'
 import {insertOfficialFromForm, postOfficialCorrection} from '../../../support/personnel/official-form.ts'
 import {insertTestOfficial} from '../../../support/personnel/officials.ts'
 import {positionInput} from '../../../support/personnel/positions.ts'
@@ -16,7 +16,7 @@ async function office(t: ExecutionContext) {
   const {named} = await seedTestUnits(deps)
   const client = await serve(t, deps)
   const sign = async (roles: Role[], unit: string) => {
-    const {cookie} = await person(deps, {roles, unitId: named(unit).id})
+    const {cookie} = await createTestPerson(deps, {roles, unitId: named(unit).id})
     return client.as(cookie)
   }
   const head = await sign(['hr-head'], 'จังหวัดมุกดาหาร')

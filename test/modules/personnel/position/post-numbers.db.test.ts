@@ -6,7 +6,7 @@ import {formatWithCommas, normaliseIdentifierNumber} from '#thai'
 import {serve, testDeps} from '../../../support/app.ts'
 import {readSampleSpreadsheet} from '../../../support/formats/table-forms.ts'
 import {quick} from '../../../support/marks.ts'
-import {person as account} from '../../../support/people.ts'
+import {createTestPerson} from '../../../support/people.ts'
 import {newOfficialInput} from '../../../support/personnel/official-form.ts'
 import {insertTestOfficial} from '../../../support/personnel/officials.ts'
 import {
@@ -29,7 +29,7 @@ const row = (n: number, unit: string, positionNumber: string, more: PersonnelWor
 async function register(t: ExecutionContext) {
   const deps = await testDeps(t)
   const {named} = await seedTestUnits(deps)
-  const head = (unit: string) => account(deps, {roles: ['hr-head'], unitId: named(unit).id})
+  const head = (unit: string) => createTestPerson(deps, {roles: ['hr-head'], unitId: named(unit).id})
   const {caller, cookie} = await head('จังหวัดมุกดาหาร')
   return {
     deps,

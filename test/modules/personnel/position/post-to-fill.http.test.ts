@@ -8,7 +8,7 @@ import {abolishPosition, createPosition, freezePosition} from '#modules/personne
 import {closeUnit, mergeUnit} from '#modules/personnel/unit/unit.actions.ts'
 import {serve, testDeps} from '../../../support/app.ts'
 import {consoleCaller} from '../../../support/console.ts'
-import {person} from '../../../support/people.ts'
+import {createTestPerson} from '../../../support/people.ts'
 import {insertTestOfficial} from '../../../support/personnel/officials.ts'
 import {positionInput} from '../../../support/personnel/positions.ts'
 import {seedTestUnits} from '../../../support/personnel/units.ts'
@@ -98,7 +98,7 @@ test('a personnel file links to its position, names the position’s unit, and s
   const unknown = await insertTestOfficial(deps, named(labour).id, {positionNumber: '2'})
   const id = await post('1')
   await move(official, '1', {unitId: named(labour).id})
-  const {cookie} = await person(deps, {roles: ['hr-head'], unitId: named('จังหวัดมุกดาหาร').id})
+  const {cookie} = await createTestPerson(deps, {roles: ['hr-head'], unitId: named('จังหวัดมุกดาหาร').id})
   const client = (await serve(t, deps)).as(cookie)
   const {text} = await client.get(`/personnel/officials/${official}`)
   t.true(text.includes(`/personnel/positions/${id}`))

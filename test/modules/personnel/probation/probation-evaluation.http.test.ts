@@ -1,11 +1,11 @@
 import test from 'ava'
 import type {Deps} from '#core'
 import {probationEvaluationPath, probationRuleId} from '#modules/personnel/probation/probation.ts'
-import {createLinkedForm} from '../../../duties/linked-form.ts'
+import {createFormSubmitterForLink} from '../../../duties/linked-form.ts'
 import {checkAndListRuleResults, setToday} from '../../../duties/scenarios.ts'
 import {serve} from '../../../support/app.ts'
 import {htmlProblems} from '../../../support/html.ts'
-import {person} from '../../../support/people.ts'
+import {createTestPerson} from '../../../support/people.ts'
 import {setUpOfficeWithPersonnelFile} from '../../../support/personnel/probation.ts'
 
 const overdue = {onProbationSince: '2026-06-01', probationEvaluations: '1'}
@@ -35,10 +35,12 @@ test('after the last probation evaluation, HR has a task to draft the result ord
     .select('id')
     .where('parentId', 'is', null)
     .executeTakeFirstOrThrow()
-  const hr = (await serve(t, deps, {countsTasks: true})).as((await person(deps, {roles: ['hr-head'], unitId})).cookie)
+  const hr = (await serve(t, deps, {countsTasks: true})).as(
+    (await createTestPerson(deps, {roles: ['hr-head'], unitId})).cookie,
+  )
   const offer = /ร่างคำสั่งผลการทดลองปฏิบัติหน้าที่ราชการ/
   t.notRegex((await hr.get('/')).text, offer)
-  await createLinkedForm(t, hr, probationEvaluationPath(id)).send({evaluatedOn: '2027-01-15'})
+  await createFormSubmitterForLink(t, hr, probationEvaluationPath(id)).send({evaluatedOn: '2027-01-15'})
   const {text} = await hr.as(`${hr.cookie}; mukda_saved=yes`).get(`/personnel/officials/${id}`)
   t.regex(text, /class="next-task" href="\/personnel\/officials\/probations\?tab/)
   t.regex((await hr.get('/')).text, offer)
@@ -59,7 +61,7 @@ test('whether an undated evaluation entered after the deadline was on time stays
   const result = (await checkAndListRuleResults({deps}, probationRuleId)).find(({state}) => state === 'undecided')
   const {mend} = (await owner.getJson(`/compliance/results/${result?.id}`)).json()
   t.deepEqual(await htmlProblems((await owner.get(mend.href)).text), [])
-  await createLinkedForm(t, owner, mend.href).send({evaluatedOn: '2026-12-01'})
+  await createFormSubmitterForLink(t, owner, mend.href).send({evaluatedOn: '2026-12-01'})
   t.deepEqual(await states(deps), ['met', 'due'])
 })
 

@@ -5,7 +5,7 @@ import {checkAndListRuleResults} from '../../../duties/scenarios.ts'
 import {serve, testDeps} from '../../../support/app.ts'
 import {parseSheet} from '../../../support/formats/sheet.ts'
 import {htmlProblems} from '../../../support/html.ts'
-import {person} from '../../../support/people.ts'
+import {createTestPerson} from '../../../support/people.ts'
 import {type Fields, insertOfficialFromForm, postOfficialCorrection} from '../../../support/personnel/official-form.ts'
 import {treasuryOfficeName} from '../../../support/personnel/personnel-file.ts'
 import {insertExampleUnits} from '../../../support/personnel/province.ts'
@@ -20,7 +20,7 @@ async function house(t: ExecutionContext) {
   const provinceId = units[0]?.provinceId ?? ''
   const served = await serve(t, deps)
   const as = async (role: Role, unitId = provinceId) => {
-    const {cookie} = await person(deps, {roles: [role], unitId})
+    const {cookie} = await createTestPerson(deps, {roles: [role], unitId})
     return {cookie, client: served.as(cookie)}
   }
   let number = 0

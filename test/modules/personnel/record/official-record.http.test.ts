@@ -8,7 +8,7 @@ import {wordMediaType} from '#services/documents'
 import type {JobRun} from '#services/jobs'
 import {type Client, serve, testDeps} from '../../../support/app.ts'
 import {consoleCaller} from '../../../support/console.ts'
-import {person} from '../../../support/people.ts'
+import {createTestPerson} from '../../../support/people.ts'
 import {recordAndEnforceOrder} from '../../../support/personnel/leaving.ts'
 import {insertOfficialFromForm} from '../../../support/personnel/official-form.ts'
 import {orderHeadingInput, orderLineInput} from '../../../support/personnel/orders.ts'
@@ -22,8 +22,10 @@ async function house(t: ExecutionContext) {
   const official = await insertOfficialFromForm(deps, 1, id(treasuryOfficeName))
   const served = await serve(t, deps)
   const as = async (role: Role | null, unitId = provinceId, officialId: string | null = null) =>
-    served.as((await person(deps, {roles: role ? [role] : [], unitId: role ? unitId : null, officialId})).cookie)
-  const keeper = await person(deps, {roles: ['hr-head'], unitId: provinceId})
+    served.as(
+      (await createTestPerson(deps, {roles: role ? [role] : [], unitId: role ? unitId : null, officialId})).cookie,
+    )
+  const keeper = await createTestPerson(deps, {roles: ['hr-head'], unitId: provinceId})
   const pay = async (effectiveOn: string, toSalary: number, more = {}) => {
     await transact(deps, keeper.caller, async (tx) => {
       const orderId = await recordOrder(tx, deps, provinceId, orderHeadingInput({effectiveOn, ...more}))

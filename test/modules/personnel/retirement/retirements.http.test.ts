@@ -10,7 +10,7 @@ import {
 import {addDays} from '#thai'
 import {serve, testDeps} from '../../../support/app.ts'
 import {quick} from '../../../support/marks.ts'
-import {person} from '../../../support/people.ts'
+import {createTestPerson} from '../../../support/people.ts'
 import {insertTestOfficial} from '../../../support/personnel/officials.ts'
 import {seedTestUnits} from '../../../support/personnel/units.ts'
 import {countQueries} from '../../../support/queries.ts'
@@ -30,7 +30,9 @@ async function register(t: ExecutionContext) {
   }
   const client = await serve(t, deps)
   const sign = async (roles: Role[], officialId: string | null = null) =>
-    client.as((await person(deps, {roles, unitId: roles.length > 0 ? named(province).id : null, officialId})).cookie)
+    client.as(
+      (await createTestPerson(deps, {roles, unitId: roles.length > 0 ? named(province).id : null, officialId})).cookie,
+    )
   return {deps, sign, ids, treasuryId: named(treasury).id}
 }
 

@@ -9,7 +9,7 @@ import {collectUnitSubtree, type Unit, unitTrees} from '#modules/personnel/unit/
 import {parseFields} from '#web'
 import {testDeps} from '../../../support/app.ts'
 import {consoleCaller} from '../../../support/console.ts'
-import {person} from '../../../support/people.ts'
+import {createTestPerson} from '../../../support/people.ts'
 import {insertTestOfficial} from '../../../support/personnel/officials.ts'
 import {seedTestUnits} from '../../../support/personnel/units.ts'
 
@@ -23,7 +23,7 @@ const provincialOffice = 'สำนักงานจังหวัดมุก
 async function office(t: ExecutionContext) {
   const deps = await testDeps(t, {today})
   const {named, units} = await seedTestUnits(deps)
-  const {caller} = await person(deps, {roles: ['hr-head'], unitId: named(province).id})
+  const {caller} = await createTestPerson(deps, {roles: ['hr-head'], unitId: named(province).id})
   const now = async (unit: Unit) => (await findVisibleUnit(deps.db, caller.ability, unit.id)) as Unit
   return {deps, named, units, caller, now}
 }
@@ -155,7 +155,7 @@ test('a unit cannot be moved into its own subtree, in either the belongs-to or t
 
 test('one agency’s head of HR cannot change another agency or move a unit out of their scope', async (t) => {
   const {deps, named} = await office(t)
-  const {caller} = await person(deps, {roles: ['hr-head'], unitId: named(health).id})
+  const {caller} = await createTestPerson(deps, {roles: ['hr-head'], unitId: named(health).id})
   const group = named('กลุ่มงานควบคุมโรคติดต่อ')
   const away = {parentId: named(treasury).id, reportsToId: null, since: today, version: 1}
   const moved = await refusal(

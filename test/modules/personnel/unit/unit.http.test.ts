@@ -2,7 +2,7 @@ import test, {type ExecutionContext} from 'ava'
 import type {Role} from '#core'
 import {parseUnitsCsv} from '#modules/personnel/unit/unit-table.ts'
 import {serve, testDeps} from '../../../support/app.ts'
-import {person} from '../../../support/people.ts'
+import {createTestPerson} from '../../../support/people.ts'
 import {insertTestOfficial} from '../../../support/personnel/officials.ts'
 import {seedTestUnits} from '../../../support/personnel/units.ts'
 import {submitWithReason} from '../../../support/retype.ts'
@@ -16,7 +16,7 @@ async function office(t: ExecutionContext) {
   const {named} = await seedTestUnits(deps)
   const client = await serve(t, deps)
   const sign = async (roles: Role[], unit?: string) => {
-    const {cookie} = await person(deps, {roles, unitId: unit ? named(unit).id : null})
+    const {cookie} = await createTestPerson(deps, {roles, unitId: unit ? named(unit).id : null})
     return client.as(cookie)
   }
   return {deps, named, sign}
@@ -180,7 +180,7 @@ test('a user who is not a registrar cannot create, rename, move, merge or close 
 test('the administrator can import a table of units repeatedly, and an invalid table is rejected with its row errors', async (t) => {
   const deps = await testDeps(t)
   const client = await serve(t, deps)
-  const admin = client.as((await person(deps, {roles: ['administrator']})).cookie)
+  const admin = client.as((await createTestPerson(deps, {roles: ['administrator']})).cookie)
   const table = (rows: string) => ({
     field: 'file',
     name: 'units.csv',
@@ -203,7 +203,7 @@ test('the administrator can import a table of units repeatedly, and an invalid t
     table(`${good}หน่วยตรวจสอบภายใน,,สำนักงานจังหวัดนครพนม,,กระทรวงมหาดไทย,audit-unit\n`),
   )
   t.is(audit.status, 422)
-  const official = client.as((await person(deps, {roles: ['hr-officer']})).cookie)
+  const official = client.as((await createTestPerson(deps, {roles: ['hr-officer']})).cookie)
   t.is((await official.get('/personnel/units/import')).status, 403)
 })
 

@@ -5,23 +5,24 @@ import * as fc from 'fast-check'
 import {type Cell, isDateCell, type MergedRange, type Sheet} from '#lib/sheets'
 import {listUnansweredImportQuestions} from '#lib/tables'
 import {parseOfficialSheets} from '#modules/personnel/workbook/read-officials.ts'
-import type {WorkbookReading} from '#modules/personnel/workbook/reading.ts'
+import type {OfficialsWorkbookParseResult} from '#modules/personnel/workbook/reading.ts'
 import {daysBetween, formatDay} from '#thai'
 import {exampleUnits} from '../../../../bench/officials-generator.ts'
 import {
   applyTableLayouts,
-  type CleanTable,
   readCleanTable,
   readSampleSpreadsheet,
+  type TableHeadingsAndRows,
   tableLayouts,
 } from '../../../support/formats/table-forms.ts'
 import {fakeNationalId} from '../../../support/personnel/personnel-file.ts'
 import {buildTestSheet, readTestOfficial, readTestRows, readTestSheets, today, workbookTestUnits} from './one-row.ts'
 
-const asked = ({table}: WorkbookReading) => listUnansweredImportQuestions(table).map(({id}) => id)
-const remarked = ({table}: WorkbookReading) => table.remarks.map(({problem}) => problem.key.replace('table.', ''))
-const unitsOf = ({rows}: WorkbookReading) => rows.map(({official}) => official.unitId)
-const births = ({rows}: WorkbookReading) => rows.map(({official}) => official.birthDate)
+const asked = ({table}: OfficialsWorkbookParseResult) => listUnansweredImportQuestions(table).map(({id}) => id)
+const remarked = ({table}: OfficialsWorkbookParseResult) =>
+  table.remarks.map(({problem}) => problem.key.replace('table.', ''))
+const unitsOf = ({rows}: OfficialsWorkbookParseResult) => rows.map(({official}) => official.unitId)
+const births = ({rows}: OfficialsWorkbookParseResult) => rows.map(({official}) => official.birthDate)
 
 const sheet = (rows: Cell[][], name = 'Sheet1', merges: MergedRange[] = []): Sheet => ({
   name,
@@ -334,7 +335,7 @@ test('the staff category, and a currency unit other than baht, are recognised fr
   t.true(remarked(reading).includes('remark.notBaht'))
 })
 
-type Change = (table: CleanTable) => CleanTable
+type Change = (table: TableHeadingsAndRows) => TableHeadingsAndRows
 
 const inColumn =
   (
@@ -391,7 +392,7 @@ const days: Record<string, (day: string) => Cell> = {
 test('any combination of layouts and cell formats gives the same officials as the clean table, after any date questions are answered', async (t) => {
   const clean = await readCleanTable(readSampleSpreadsheet('00-base.xlsx'))
   const options = {units: exampleUnits(), today}
-  const officials = ({rows}: WorkbookReading) => rows.map(({official}) => official)
+  const officials = ({rows}: OfficialsWorkbookParseResult) => rows.map(({official}) => official)
   const right = officials(parseOfficialSheets(applyTableLayouts(clean, []), options))
   t.is(right.length, 8)
   const mixture = [

@@ -7,7 +7,7 @@ import {parseSheets} from '#lib/sheets/parse'
 import type {ImportAnswers} from '#lib/tables'
 import {personnelWorkbookColumns} from '#modules/personnel/workbook/columns.ts'
 import {parseOfficialSheets, readOfficialsTable} from '#modules/personnel/workbook/read-officials.ts'
-import type {ParsedOfficial, WorkbookReading} from '#modules/personnel/workbook/reading.ts'
+import type {OfficialsWorkbookParseResult, ParsedOfficial} from '#modules/personnel/workbook/reading.ts'
 import type {ImportUnit} from '#modules/personnel/workbook/unit-lookup.ts'
 import {buildRejectedRowsWorkbook} from '#services/imports'
 import type {Lang} from '#thai'
@@ -111,9 +111,10 @@ export function buildTestSheet(...changes: CellOverrides[]): Sheet {
   return {name: '', rows: [{row: 1, cells: headings}, ...rows], from1904: false}
 }
 
-export const readTestRows = (...changes: CellOverrides[]): WorkbookReading => readTestSheets(buildTestSheet(...changes))
+export const readTestRows = (...changes: CellOverrides[]): OfficialsWorkbookParseResult =>
+  readTestSheets(buildTestSheet(...changes))
 
-export function readTestSheets(sheets: Sheet | Sheet[], answers: ImportAnswers = {}): WorkbookReading {
+export function readTestSheets(sheets: Sheet | Sheet[], answers: ImportAnswers = {}): OfficialsWorkbookParseResult {
   const reading = parseOfficialSheets([sheets].flat(), {units: workbookTestUnits, today, answers})
   for (const {problem, hint} of reading.problems) for (const each of [problem, hint]) if (each) sayIn(each)
   for (const {problem} of [...reading.warnings, ...reading.table.remarks]) sayIn(problem)

@@ -3,7 +3,7 @@ import {transact} from '#core'
 import {resetSecondFactors} from '#services/accounts'
 import {tokensPath} from '#services/api/token.ts'
 import {consoleCaller} from '../../../support/console.ts'
-import {person} from '../../../support/people.ts'
+import {createTestPerson} from '../../../support/people.ts'
 import {hasValidSession, setUpTwoFactorAuthOffice, withSessionFromResponse} from '../../../support/services/mfa.ts'
 import {setConfirmedEmail, startTestMailServer} from '../../../support/services/smtp.ts'
 
@@ -16,7 +16,7 @@ test('the administrator resets a second factor, and the owner is notified by ema
   await setConfirmedEmail(deps, who.accountId, 'owner@example.go.th')
   const path = `/accounts/${who.accountId}/factor-reset`
   t.true((await asAdmin.get(`/accounts/${who.accountId}`)).text.includes(path))
-  t.is((await nobody.as((await person(deps, {roles: ['governor']})).cookie).post(path, {reason})).status, 404)
+  t.is((await nobody.as((await createTestPerson(deps, {roles: ['governor']})).cookie).post(path, {reason})).status, 404)
   t.is((await who.client.post(path, {reason})).status, 403)
   t.is((await asAdmin.post(path)).status, 422)
   t.is((await asAdmin.post(path, {reason})).status, 303)
@@ -34,7 +34,7 @@ test('a second-factor reset for a privileged role must be confirmed by a second 
   const {deps, nobody, admin, asAdmin, owner, signIn, pass, wait} = await setUpTwoFactorAuthOffice(t)
   const who = await owner(['auditor'])
   const as = async (...roles: ('governor' | 'hr-officer' | 'administrator')[]) =>
-    nobody.as((await person(deps, {roles, name: 'ผู้ยืนยัน'})).cookie)
+    nobody.as((await createTestPerson(deps, {roles, name: 'ผู้ยืนยัน'})).cookie)
   const governor = await as('governor')
   const stranger = await as('hr-officer')
   const both = await as('administrator', 'governor')
@@ -70,7 +70,7 @@ test('the command line resets an administrator’s second factor immediately, bu
   const {deps, owner, signIn, demand, addApp} = await setUpTwoFactorAuthOffice(t)
   const admin = await owner(['administrator'])
   const auditor = await owner(['auditor'])
-  await person(deps, {roles: ['governor']})
+  await createTestPerson(deps, {roles: ['governor']})
   await demand(['administrator'])
   const caller = await consoleCaller(deps)
   const reset = (id: string) => transact(deps, caller, (tx) => resetSecondFactors(deps, tx, id, reason))
@@ -81,7 +81,7 @@ test('the command line resets an administrator’s second factor immediately, bu
 
 test('an API token or calendar feed cannot be created until a required second factor is set up, and a reset revokes the token', async (t) => {
   const {deps, nobody, asAdmin, demand, addApp} = await setUpTwoFactorAuthOffice(t)
-  const who = await person(deps, {roles: ['agency-hr-clerk']})
+  const who = await createTestPerson(deps, {roles: ['agency-hr-clerk']})
   const client = nobody.as(who.cookie)
   const make = () =>
     client.postJson(tokensPath, {name: 'ตาราง', areas: ['personnel'], access: 'read', lastDay: '1/3/2570'})

@@ -3,7 +3,7 @@ import type {Deps, Role} from '#core'
 import {once} from '#lib'
 import {hashPassword} from '#services/accounts/password/password.ts'
 import {serve, testDeps} from '../../../support/app.ts'
-import {person} from '../../../support/people.ts'
+import {createTestPerson} from '../../../support/people.ts'
 import {insertTestOfficial} from '../../../support/personnel/officials.ts'
 import {fakeNationalId} from '../../../support/personnel/personnel-file.ts'
 import {seedTestUnits} from '../../../support/personnel/units.ts'
@@ -24,7 +24,7 @@ export async function createSignOnAccount(
   roles: Role[] = [],
 ) {
   const officialId = pid === null ? null : await insertTestOfficial(deps, unitId, {nationalId: pid})
-  const made = await person(deps, {officialId, roles, unitId, name: `ผู้ใช้ ${accountName}`})
+  const made = await createTestPerson(deps, {officialId, roles, unitId, name: `ผู้ใช้ ${accountName}`})
   const known = {accountName, passwordHash: await passwordHash()}
   await deps.db.updateTable('account').set(known).where('id', '=', made.accountId).execute()
   return {...made, officialId}

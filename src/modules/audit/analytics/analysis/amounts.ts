@@ -22,7 +22,7 @@ export const roundSumsTest: LedgerTest = {
 }
 
 /** Flags amounts just under the procurement limit, including amounts equal to the limit. */
-export const underLimitTest: LedgerTest = {
+export const justUnderProcurementLimitTest: LedgerTest = {
   kinds: purchaseLedgerKinds,
   reads: ['amount'],
   defaults: ({limit}) => ({limit, percent: 5}),

@@ -42,7 +42,7 @@ const th = translator('th')
  * has no impairment, and working papers can still be written.
  * @throws Refusal not-found, forbidden; conflict if it is too early or too late to test
  */
-export async function lockTestableEngagement(tx: Tx, ledger: LedgerTable): Promise<EngagementTable> {
+export async function lockEngagementForLedgerTests(tx: Tx, ledger: LedgerTable): Promise<EngagementTable> {
   const engagement = await lockEngagementForWorkingPapers(tx, ledger.engagementId, 'work')
   tx.require('work', 'Ledger', ledger)
   await requireTeamMember(tx, engagement)
@@ -65,7 +65,7 @@ export async function queueLedgerTests(
   ledger: LedgerTable,
   queries: readonly AnalysisQuery<TestKind>[],
 ): Promise<string[]> {
-  await lockTestableEngagement(tx, ledger)
+  await lockEngagementForLedgerTests(tx, ledger)
   const runs = queries.map((each) => ({...each, id: newId()}))
   const ids = pluckIds(runs)
   const payload = {ledgerId: ledger.id, ids}
@@ -83,7 +83,7 @@ export async function queueLedgerTests(
  * @throws Refusal conflict if tests are already running
  */
 export async function queueAllLedgerTests(tx: Tx, ledger: LedgerTable): Promise<string[]> {
-  await lockTestableEngagement(tx, ledger)
+  await lockEngagementForLedgerTests(tx, ledger)
   const waiting = (await listLedgerResults(tx.db, ledger.id)).find(({hitCount}) => hitCount === null)
   const progress = await loadResultProgress(tx.db, waiting)
   if (progress && progress.state !== 'failed') throw conflict('analysis.problem.running')
@@ -125,7 +125,7 @@ export const runQueuedLedgerTests: JobRunner = async (deps, {payload, caller, pr
 /**
  * Draws and stores a sample. The ledger is read before the transaction begins, so that other writers are not blocked.
  * @returns the path of the result page
- * @throws Refusal as `lockTestableEngagement` does; invalid if the ledger does not allow such a sample
+ * @throws Refusal as `lockEngagementForLedgerTests` does; invalid if the ledger does not allow such a sample
  */
 export async function sampleLedger(
   deps: Deps,
@@ -140,7 +140,7 @@ export async function sampleLedger(
 /**
  * Stores a test or sample result that was calculated without a background job.
  * @returns the result's id
- * @throws Refusal as `lockTestableEngagement` does
+ * @throws Refusal as `lockEngagementForLedgerTests` does
  */
 export async function saveLedgerResult(
   tx: Tx,
@@ -148,7 +148,7 @@ export async function saveLedgerResult(
   params: AnalysisQuery,
   outcome: AnalysisOutcome,
 ): Promise<string> {
-  await lockTestableEngagement(tx, ledger)
+  await lockEngagementForLedgerTests(tx, ledger)
   const row = {...buildResultRow(ledger, params), ...serialiseAnalysisOutcome(outcome)}
   const after = {
     analysis: describeAnalysis(ledger, params, th),

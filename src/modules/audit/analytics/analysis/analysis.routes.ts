@@ -5,8 +5,8 @@ import {listRoutes, sendSheet} from '#services/lists'
 import {formatBaht} from '#thai'
 import {
   type Ctx,
-  callerWithSubmission,
   field,
+  getCallerWithSubmissionId,
   getPageReader,
   parseQueryParams,
   type Routes,
@@ -22,15 +22,15 @@ import {exportRankingJob, isSample, ledgerTestsPath, resultPath, samplesPath} fr
 import {getLedgerShape} from './book.store.ts'
 import {applyExplanationsToResults} from './explanation.ts'
 import {ledgerTests, listAvailableLedgerTests} from './ledger-tests.ts'
-import {maxStoredRows} from './outcome.ts'
+import {maxStoredAnalysisRows} from './outcome.ts'
 import {draftFindingFromRow} from './ranking.actions.ts'
 import {rankingPage} from './ranking.page.ts'
 import {rankingSheet} from './ranking.sheet.ts'
 import {
   assertLedgerTestable,
+  createLedgerAnalysisFormGroup,
   crumbsToLedger,
   type LedgerContext,
-  ledgerForms,
   ledgerRoute,
   loadLedgerContext,
   loadLedgerForTester,
@@ -46,7 +46,7 @@ const defaultBounds = [10_000_00, 100_000_00, 500_000_00]
 
 /** The tests and samples of a ledger. */
 export function analysisRoutes(router: Routes, deps: Deps): void {
-  const form = ledgerForms(router, deps)
+  const form = createLedgerAnalysisFormGroup(router, deps)
   router.get(`${ledgerRoute}/tests`, (ctx) => showTests(ctx, deps))
   form('allTests', {
     postTo: `${ledgerRoute}/tests`,
@@ -123,7 +123,7 @@ export function analysisRoutes(router: Routes, deps: Deps): void {
     async handle(data, input, {ctx}) {
       assertLedgerTestable(data)
       const query = await buildSampleQuery(deps.db, data.ledger, input, 'side' in ctx.state.body)
-      return sampleLedger(deps, callerWithSubmission(ctx), data.ledger, query)
+      return sampleLedger(deps, getCallerWithSubmissionId(ctx), data.ledger, query)
     },
     redirect: (location) => location,
     flash: 'paper.said.sampled',
@@ -183,10 +183,10 @@ function rankingRoutes(router: Routes, deps: Deps): void {
   })
   router.get(`${rankingRoute}/rows.xlsx`, async (ctx) => {
     const sheet = await rankingSheet(deps.db, (await loadLedgerContext(ctx, deps)).ledger, getPageReader(ctx, deps))
-    if ((sheet.count ?? 0) > maxStoredRows) throw conflict('hit.problem.tooLong')
+    if ((sheet.count ?? 0) > maxStoredAnalysisRows) throw conflict('hit.problem.tooLong')
     await sendSheet(ctx, deps, sheet)
   })
-  const button = ledgerForms(router, deps)
+  const button = createLedgerAnalysisFormGroup(router, deps)
   button('exportRanking', {
     postTo: `${rankingRoute}/rows.xlsx`,
     load: (ctx: Ctx) => loadLedgerContext(ctx, deps),

@@ -12,27 +12,27 @@ import {
 import {workingPaperFields} from '../../fieldwork/paper/working-paper.fields.ts'
 import {lastWorkingPaperReference, workingPapers} from '../../fieldwork/paper/working-paper.store.ts'
 import {
-  type AttachedResult,
+  type AttachedLedgerAnalysis,
   nextWorkingPaperReference,
-  parseAttachedResults,
+  parseAttachedLedgerResults,
 } from '../../fieldwork/paper/working-paper.ts'
 import {addFinding} from '../../follow-up/finding/draft/draft.actions.ts'
 import {findingFields} from '../../follow-up/finding/finding.fields.ts'
 import {loadSeverityLevels} from '../../follow-up/finding/severity.ts'
 import type {LedgerTable} from '../ledger/tables.ts'
 import {findTickSheet} from '../sampling/tick-sheet.ts'
-import {lockTestableEngagement} from './analysis.actions.ts'
+import {lockEngagementForLedgerTests} from './analysis.actions.ts'
 import {isSample} from './analysis.ts'
 import {lastExplanationRevision} from './explanation.store.ts'
 import {applyAuditorExplanations, applyExplanationsToResults} from './explanation.ts'
 import {draftLedgerFindingTexts} from './finding-text.ts'
-import {describeLedgerReconciliation, type LedgerWithResult, numberedHits} from './hits.page.ts'
+import {describeLedgerReconciliation, type LedgerWithResult, listNumberedHitsWithExplanations} from './hits.page.ts'
 import {
   insertLedgerFinding,
   ledgerResultsByIds,
-  listPapersWithResult,
-  listResultFindings,
+  listFindingsDraftedFromResult,
   listWorkingPaperOptions,
+  listWorkingPapersCitingResult,
 } from './result.store.ts'
 import {
   describeAnalysis,
@@ -51,7 +51,7 @@ const t = translator('th')
  * Attaches results to a working paper, which returns to draft, or to a new working paper if `paperId` is null. A result
  * that is already attached is refreshed if its explanations have changed.
  * @returns the working paper's id
- * @throws Refusal as `lockTestableEngagement` does; invalid at `results` or `paperId`
+ * @throws Refusal as `lockEngagementForLedgerTests` does; invalid at `results` or `paperId`
  */
 export async function attachResultsToWorkingPaper(
   tx: Tx,
@@ -59,7 +59,7 @@ export async function attachResultsToWorkingPaper(
   ids: readonly string[],
   paperId: string | null,
 ) {
-  const engagement = await lockTestableEngagement(tx, ledger)
+  const engagement = await lockEngagementForLedgerTests(tx, ledger)
   const own = (await ledgerResultsByIds(tx.db, ids)).filter(({ledgerId}) => ledgerId === ledger.id)
   const found = await applyExplanationsToResults(tx.db, ledger, own)
   const chosen = ids.flatMap((id) => found.filter((it) => it.id === id && it.hitCount !== null))
@@ -72,11 +72,11 @@ export async function attachResultsToWorkingPaper(
     paperId ?? (await newPaper(tx, ledger, chosen)),
     null,
   )
-  const attached = parseAttachedResults(paper)
+  const attached = parseAttachedLedgerResults(paper)
   const revision = await lastExplanationRevision(tx.db, ledger.id)
   const added = chosen
     .map(
-      (result): AttachedResult => ({
+      (result): AttachedLedgerAnalysis => ({
         id: result.id,
         title: `${formatAnalysisName(result.kind, t)} · ${ledger.title}`,
         sha256: hashOfResult(ledger, result),
@@ -102,7 +102,7 @@ async function updateCountsInText(
   tx: Tx,
   ledger: LedgerTable,
   text: string | null,
-  attached: readonly AttachedResult[],
+  attached: readonly AttachedLedgerAnalysis[],
   chosen: readonly ResultWithExplanations[],
 ) {
   const lineOf = (result: ResultWithExplanations) =>
@@ -168,7 +168,7 @@ export async function detachResultFromWorkingPaper(
   resultId: string,
 ): Promise<void> {
   const {paper} = await lockWorkingPaperForEditing(tx, engagementId, paperId, null)
-  const attached = parseAttachedResults(paper)
+  const attached = parseAttachedLedgerResults(paper)
   const taken = attached.find(({id}) => id === resultId)
   if (!taken) throw conflict('analysis.problem.notInPaper')
   if (findTickSheet(paper, resultId)) throw conflict('sampling.problem.hasSheet')
@@ -182,14 +182,14 @@ export async function detachResultFromWorkingPaper(
  * items that no auditor has explained. The finding cites the working papers to which the result is attached; a working
  * paper is created if there is none.
  * @returns the finding's id
- * @throws Refusal as `lockTestableEngagement` and `addFinding` do; conflict if such a finding already exists
+ * @throws Refusal as `lockEngagementForLedgerTests` and `addFinding` do; conflict if such a finding already exists
  */
 export async function draftFindingFromHit(tx: Tx, read: LedgerWithResult, hit: number | null): Promise<string> {
   const {ledger, result} = read
-  const engagement = await lockTestableEngagement(tx, ledger)
-  const hits = numberedHits(result).filter(({number}) => hit === null || number === hit)
+  const engagement = await lockEngagementForLedgerTests(tx, ledger)
+  const hits = listNumberedHitsWithExplanations(result).filter(({number}) => hit === null || number === hit)
   if (hits.length === 0 || (hit === null && isSample(result.kind))) throw notFound()
-  const existing = (await listResultFindings(tx.db, result.id)).find((finding) => finding.hit === hit)
+  const existing = (await listFindingsDraftedFromResult(tx.db, result.id)).find((finding) => finding.hit === hit)
   if (existing) throw conflict('analysis.problem.findingAlready')
   const open = hits.filter(({explanation}) => !explanation)
   if (open.length === 0) throw conflict('hit.problem.explained')
@@ -205,7 +205,7 @@ export async function draftFindingFromHit(tx: Tx, read: LedgerWithResult, hit: n
 
 /**
  * Drafts a finding based on ledger results, attaching any result not yet in a working paper to a new one. Call
- * `lockTestableEngagement` first.
+ * `lockEngagementForLedgerTests` first.
  * @returns the finding's id
  */
 export async function draftFindingFromResults(
@@ -216,11 +216,11 @@ export async function draftFindingFromResults(
   origin: Pick<LedgerFindingTable, 'hit' | 'line'>,
   texts: {title: string; conditionFound: string},
 ): Promise<string> {
-  const holding = await Array.fromAsync(resultIds, (id) => listPapersWithResult(tx.db, engagement.id, id))
+  const holding = await Array.fromAsync(resultIds, (id) => listWorkingPapersCitingResult(tx.db, engagement.id, id))
   const cited = [...new Set(holding.flat().map(({id}) => id))]
   const loose = resultIds.filter((_, at) => holding[at]?.length === 0)
   if (loose.length > 0) cited.push(await attachResultsToWorkingPaper(tx, ledger, loose, null))
-  const findingId = await draftFindingCitingPapers(tx, engagement, texts, cited)
+  const findingId = await draftFindingFromWorkingPapers(tx, engagement, texts, cited)
   await insertLedgerFinding(tx.db, {findingId, resultId: resultIds[0]!, ...origin})
   return findingId
 }
@@ -230,7 +230,7 @@ export async function draftFindingFromResults(
  * @returns the finding's id
  * @throws Refusal as `addFinding` does
  */
-export async function draftFindingCitingPapers(
+export async function draftFindingFromWorkingPapers(
   tx: Tx,
   {id, agencyId}: EngagementTable,
   texts: object,

@@ -4,7 +4,7 @@ import {newId} from '#lib'
 import {type DocumentBlock, documentCell, headingBlock, numericCell, textBlock} from '#services/approvals'
 import {confirmButton} from '#web'
 import type {WorkingPaperTable} from '../../fieldwork/paper/tables.ts'
-import {parseAttachedResults, workingPaperPath} from '../../fieldwork/paper/working-paper.ts'
+import {parseAttachedLedgerResults, workingPaperPath} from '../../fieldwork/paper/working-paper.ts'
 import {ledgers} from '../ledger/ledger.store.ts'
 import {findTickSheet} from '../sampling/tick-sheet.ts'
 import {attachToWorkingPaperPath, isSample, resultPath} from './analysis.ts'
@@ -14,8 +14,8 @@ import {
   hitTable,
   type LedgerWithResult,
   type Locale,
+  listNumberedHitsWithExplanations,
   listResultProvenance,
-  numberedHits,
   takeFirstHits,
   toHitViewModel,
 } from './hits.page.ts'
@@ -39,7 +39,7 @@ async function attachedResults(
   rowsOf: (read: LedgerWithResult) => number,
   locale: Locale,
 ) {
-  const ids = parseAttachedResults(paper).map(({id}) => id)
+  const ids = parseAttachedLedgerResults(paper).map(({id}) => id)
   if (ids.length === 0) return []
   const results = await ledgerResultsByIds(db, ids)
   const sources = await ledgers.all(db, ability).where('engagementId', '=', paper.engagementId).execute()
@@ -47,12 +47,17 @@ async function attachedResults(
   for (const stored of ids.flatMap((id) => results.filter((each) => each.id === id))) {
     const ledger = sources.find(({id}) => id === stored.ledgerId)
     if (!ledger) continue
-    const {revision = 0} = parseAttachedResults(paper).find(({id}) => id === stored.id) ?? {}
+    const {revision = 0} = parseAttachedLedgerResults(paper).find(({id}) => id === stored.id) ?? {}
     const result = await applyAuditorExplanations(db, ledger, stored, revision)
     const present = await applyAuditorExplanations(db, ledger, stored)
     const isStale = hashOfResult(ledger, present) !== hashOfResult(ledger, result)
     const read = {ledger, result}
-    const table = await hitTable(db, read, takeFirstHits(numberedHits(result), rowsOf(read), 10), locale)
+    const table = await hitTable(
+      db,
+      read,
+      takeFirstHits(listNumberedHitsWithExplanations(result), rowsOf(read), 10),
+      locale,
+    )
     const isCut = table.hits.length < (result.hitCount ?? 0) || table.hits.some(({more}) => more > 0)
     attached.push({
       id: result.id,

@@ -58,7 +58,7 @@ export function createProcurementEncoders() {
  * Gives each office its own document number series, unless the numbers are more consecutive when all offices are
  * combined. Agencies number their documents separately, while the divisions of one agency share a register.
  */
-export async function splitSeriesByOffice(book: NumericLedger): Promise<void> {
+export async function splitNumberSeriesByOffice(book: NumericLedger): Promise<void> {
   const {office, series, serial} = book
   if (series.length === 0 || !office.some((each) => each > 0)) return
   const follows = (a: number, b: number) => series[a] === series[b] && serial[b] === serial[a]! + 1

@@ -14,9 +14,9 @@ import {
   type NumericLedgerColumn,
   procurementColumns,
 } from './book.ts'
-import {createProcurementEncoders, splitSeriesByOffice} from './book-buyers.ts'
+import {createProcurementEncoders, splitNumberSeriesByOffice} from './book-buyers.ts'
 import {listExpectedLedgerFields} from './cells.ts'
-import {createSeriesParser, hashNumberTokens, tokeniseDocumentNumber} from './document-number.ts'
+import {createDocumentNumberParser, hashNumberTokens, tokeniseDocumentNumber} from './document-number.ts'
 
 const rowBatchSize = 2000
 
@@ -88,13 +88,13 @@ export async function loadNumericLedger(
   }
   for (const column of ['number', 'reference'] as const)
     if (reads.includes(column)) await resolveHashCollisions(db, ledger.id, book, column)
-  await splitSeriesByOffice(book)
+  await splitNumberSeriesByOffice(book)
   return book
 }
 
 /** Creates a function that encodes a batch of rows into the column arrays, starting at line `first`. */
 function createRowEncoder(book: NumericLedger, reads: readonly NumericLedgerColumn[], knowsLines: boolean) {
-  const readSeries = createSeriesParser(knowsLines)
+  const readSeries = createDocumentNumberParser(knowsLines)
   const readers = createProcurementEncoders()
   return (rows: readonly Row[], first: number): void => {
     const fill = (column: NumericLedgerColumn, read: (row: Row, index: number) => number) => {

@@ -4,7 +4,7 @@ import type {Message} from '#lib'
 import {releaseBuffer} from '#lib'
 import {type LedgerField, type LedgerKind, priceFields} from '../ledger/ledger.ts'
 import type {AnalysisParameters, LedgerHit, LedgerTestOutput, RowSkipReason} from './analysis.ts'
-import {createLineSorter, type LineSorter, type NumericColumnValues} from './sorter.ts'
+import {createLineSorter, type LedgerLineSorter, type NumericColumnValues} from './sorter.ts'
 
 /**
  * The columns that only contract ledgers have. `project` and `subject` are keys that are equal for the same project or
@@ -45,7 +45,7 @@ const columns = [
 export type NumericLedgerColumn = (typeof columns)[number]
 
 /** A ledger as numeric arrays indexed by line number. Columns that were not requested are empty. */
-export type NumericLedger = Record<NumericLedgerColumn, NumericColumnValues> & {count: number; sorted: LineSorter}
+export type NumericLedger = Record<NumericLedgerColumn, NumericColumnValues> & {count: number; sorted: LedgerLineSorter}
 
 export type LedgerShape = {kind: LedgerKind; fields: readonly LedgerField[]}
 

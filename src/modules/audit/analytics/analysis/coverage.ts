@@ -14,7 +14,7 @@ import {
   type RowSkipRule,
 } from './book.ts'
 import {ledgerTests} from './ledger-tests.ts'
-import {hasOppositeSign} from './samples.ts'
+import {isRowExcludedBySign} from './samples.ts'
 
 /** Counts the tested and skipped rows. A skipped row is counted under the first reason that applies. */
 export function calculateAnalysisCoverage(
@@ -41,7 +41,7 @@ function listSkipRules(book: NumericLedger, shape: LedgerShape, {kind, parameter
   const {side} = parameters
   const apart: RowSkipRule = {
     reason: side === 'negative' ? 'notNegative' : 'negative',
-    applies: (line) => hasOppositeSign(book, side, line),
+    applies: (line) => isRowExcludedBySign(book, side, line),
   }
   if (kind === 'monetary')
     return [lacking('amount'), {reason: 'zero', applies: (line) => book.amount[line] === 0}, apart]

@@ -1,5 +1,5 @@
 // Ledger tests that examine the dates of rows.
-import {dayFromParts, dayNumber, weekdayOfNumber} from '#thai'
+import {dayFromParts, dayNumber, weekdayFromDayNumber} from '#thai'
 import {contractStatusCodes} from '../ledger/procurement.ts'
 import {
   buildLedgerBreakdown,
@@ -26,7 +26,7 @@ export const weekendDatesTest: LedgerTest = {
   kinds: transactionLedgerKinds,
   reads: ['day'],
   find(book) {
-    const weekday = (line: number) => weekdayOfNumber(book.day[line]!)
+    const weekday = (line: number) => weekdayFromDayNumber(book.day[line]!)
     return {
       hits: flagRowsWhere(
         book,

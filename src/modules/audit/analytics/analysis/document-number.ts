@@ -100,7 +100,7 @@ function findSerialIndexBeforeLine(numbers: readonly Tokens[], bare: readonly To
  * Creates a parser that splits batches of document numbers into series and serial number. Each pattern's layout is
  * inferred from the first batch in which it occurs.
  */
-export function createSeriesParser(knowsLines = true) {
+export function createDocumentNumberParser(knowsLines = true) {
   const readings = new Map<string, {place: number; hasLine: boolean}>()
   const known = new Map<string, number>()
   return (numbers: readonly string[][], found: (index: number, series: number, serial: number) => void): void => {

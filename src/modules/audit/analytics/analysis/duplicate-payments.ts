@@ -129,7 +129,7 @@ export const sameReferenceTest: LedgerTest = {
   },
 }
 
-export const differentPayeeTest: LedgerTest = {
+export const sameReferenceDifferentPayeeTest: LedgerTest = {
   kinds: purchaseLedgerKinds,
   reads: ['party', 'reference', 'amount'],
   skips: skipNonPositiveAmounts,

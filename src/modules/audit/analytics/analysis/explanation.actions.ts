@@ -1,9 +1,9 @@
 import {type Tx, translator} from '#core'
 import {conflict} from '#lib'
 import type {LedgerTable} from '../ledger/tables.ts'
-import {lockTestableEngagement} from './analysis.actions.ts'
+import {lockEngagementForLedgerTests} from './analysis.actions.ts'
 import {isSample} from './analysis.ts'
-import {describeExplainedHits, type ExplainedHit, hitId} from './explanation.page.ts'
+import {buildLedgerHitId, describeExplainedHits, type ExplainedHit} from './explanation.page.ts'
 import {hitExplanations, lastExplanationRevision, listExplanationBatch} from './explanation.store.ts'
 import {applyExplanationsToResults, iterateUnexplainedRowGroups} from './explanation.ts'
 import {ledgerResultsByIds, listLedgerResults} from './result.store.ts'
@@ -24,10 +24,10 @@ async function recordExplanationEvent(
 /**
  * Records an auditor's explanation of why several items flagged by ledger tests are acceptable. `ids` are values
  * returned by `buildFlaggedItemId`.
- * @throws Refusal as `lockTestableEngagement` does; conflict if an id is not an unexplained flagged item of this ledger
+ * @throws Refusal as `lockEngagementForLedgerTests` does; conflict if an id is not an unexplained flagged item of this ledger
  */
 export async function explainHits(tx: Tx, ledger: LedgerTable, ids: readonly string[], reason: string): Promise<void> {
-  await lockTestableEngagement(tx, ledger)
+  await lockEngagementForLedgerTests(tx, ledger)
   const named = (await listLedgerResults(tx.db, ledger.id)).flatMap(({id, kind}) =>
     !isSample(kind) && ids.some((each) => each.startsWith(id)) ? id : [],
   )
@@ -35,7 +35,7 @@ export async function explainHits(tx: Tx, ledger: LedgerTable, ids: readonly str
   const hits = (await applyExplanationsToResults(tx.db, ledger, await ledgerResultsByIds(tx.db, named))).flatMap(
     (result) =>
       iterateUnexplainedRowGroups(result)
-        .filter((lines) => wanted.has(hitId(result, {lines})))
+        .filter((lines) => wanted.has(buildLedgerHitId(result, {lines})))
         .map((lines) => ({kind: result.kind, hitLines: JSON.stringify(lines)}))
         .toArray(),
   )
@@ -58,10 +58,10 @@ type Revocation = {reason: string; together: boolean | null}
 /**
  * Revokes an auditor's explanation of an item that a ledger test flagged. With `together`, also revokes the other
  * explanations that were submitted with it.
- * @throws Refusal as `lockTestableEngagement` does; conflict if already revoked
+ * @throws Refusal as `lockEngagementForLedgerTests` does; conflict if already revoked
  */
 export async function revokeExplanation(tx: Tx, ledger: LedgerTable, id: string, {reason, together}: Revocation) {
-  await lockTestableEngagement(tx, ledger)
+  await lockEngagementForLedgerTests(tx, ledger)
   const rows = (await listExplanationBatch(tx.db, ledger.id, id)).filter(
     (row) => row.revokedIn === null && (together || row.id === id),
   )

@@ -4,12 +4,12 @@ import {readJson} from '#lib'
 import type {LedgerTable} from '../ledger/tables.ts'
 import type {LedgerHit, ResultKind} from './analysis.ts'
 import {
-  explanationText,
+  formatHitExplanation,
   type LedgerWithResult,
   type Locale,
   listHitColumns,
+  listNumberedHitsWithExplanations,
   loadLedgerRowsByLine,
-  numberedHits,
 } from './hits.page.ts'
 import {formatAnalysisName, hitKey} from './result.ts'
 import type {HitExplanationTable} from './tables.ts'
@@ -17,7 +17,7 @@ import type {HitExplanationTable} from './tables.ts'
 export type ExplainedHit = Pick<HitExplanationTable, 'kind' | 'hitLines'>
 type FoundHit = {kind: ResultKind; lines: number[]; count?: number}
 
-export const hitId = ({id}: {id: string}, hit: LedgerHit): string => `${id}-${hitKey(hit)}`
+export const buildLedgerHitId = ({id}: {id: string}, hit: LedgerHit): string => `${id}-${hitKey(hit)}`
 
 const maxNamedRows = 5
 
@@ -48,13 +48,13 @@ export async function describeLedgerHits(db: Reader, ledger: LedgerTable, hits: 
  * most significant items in full, but the others can be explained from the ranking page. Listing those explanations
  * lets users revoke them.
  */
-export async function listExplanationsOfOmittedItems(db: Reader, {ledger, result}: LedgerWithResult, locale: Locale) {
+export async function listExplanationsOfUnlistedHits(db: Reader, {ledger, result}: LedgerWithResult, locale: Locale) {
   const beyond = new Set(result.review?.explained.values())
-  for (const {explanation} of numberedHits(result)) if (explanation) beyond.delete(explanation)
+  for (const {explanation} of listNumberedHitsWithExplanations(result)) if (explanation) beyond.delete(explanation)
   const described = await describeExplainedHits(db, ledger, [...beyond], locale)
   return [...beyond].map((each, at) => ({
     id: each.id,
-    text: `${described[at]?.label} · ${explanationText('explained', each, locale.t)}`,
+    text: `${described[at]?.label} · ${formatHitExplanation('explained', each, locale.t)}`,
   }))
 }
 

@@ -5,7 +5,7 @@ import {readJson} from '#lib'
 import type {LedgerTable} from '../ledger/tables.ts'
 import {listHitExplanations} from './explanation.store.ts'
 import {type LedgerResultOverview, ledgerResultsByIds} from './result.store.ts'
-import {hitKey, linesOfHits, type ResultWithExplanations} from './result.ts'
+import {hitKey, iterateHitLineNumbers, type ResultWithExplanations} from './result.ts'
 import {loadRowAmounts} from './row-amounts.ts'
 import type {HitExplanationTable} from './tables.ts'
 
@@ -38,7 +38,7 @@ export async function applyAuditorExplanations<Result extends LedgerResultOvervi
 ): Promise<ResultWithExplanations<Result>> {
   const all = result.hitCount ? await listHitExplanations(db, ledger.id, result.kind, revision) : []
   const [stored] = await ledgerResultsByIds(db, all.length > 0 ? [result.id] : [])
-  const hits = stored && linesOfHits(stored)
+  const hits = stored && iterateHitLineNumbers(stored)
   if (!hits) return result
   const {sizes} = await loadRowAmounts(db, ledger)
   const layers = buildExplanationLayers(all, ledger.rowCount ?? 0)
@@ -77,7 +77,7 @@ export const applyExplanationsToResults = <Result extends LedgerResultOverview>(
 
 /** Yields the ledger row numbers of each flagged item that no auditor has explained. */
 export function iterateUnexplainedRowGroups(result: ResultWithExplanations): IteratorObject<number[]> {
-  const hits: IteratorObject<number[]> = linesOfHits(result) ?? [].values()
+  const hits: IteratorObject<number[]> = iterateHitLineNumbers(result) ?? [].values()
   const {review} = result
   return review ? hits.filter((lines) => !review.explained.has(hitKey({lines}))) : hits
 }

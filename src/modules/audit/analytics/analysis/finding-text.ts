@@ -9,9 +9,9 @@ import {calculateQuestionedAmount, questionedAmountBasisByTest} from './at-issue
 import {
   type LedgerWithResult,
   listHitColumns,
+  listNumberedHitsWithExplanations,
   loadLedgerRowsByLine,
   type NumberedHit,
-  numberedHits,
   takeFirstHits,
 } from './hits.page.ts'
 import {
@@ -77,7 +77,7 @@ const sumAtIssue = (kind: ResultKind, hits: readonly NumberedHit[]): number =>
  */
 function openAtIssue(result: ResultWithExplanations): number | null {
   const {atIssue} = parseResultSummary(result)
-  const explained = numberedHits(result).filter(({explanation}) => explanation)
+  const explained = listNumberedHitsWithExplanations(result).filter(({explanation}) => explanation)
   const isKnown = atIssue !== undefined && explained.length === (result.review?.explained.size ?? 0)
   return isKnown ? atIssue - sumAtIssue(result.kind, explained) : null
 }

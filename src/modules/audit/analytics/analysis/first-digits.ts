@@ -23,7 +23,7 @@ export const lowestDigitPair = 10
 export const benfordExpectedShare = (digit: number): number => Math.log10(1 + 1 / digit)
 
 /** The share of each digit from 1 to 9. */
-export function calculateDigitShares(parts: readonly BreakdownRow[]): number[] {
+export function calculateFirstDigitProportions(parts: readonly BreakdownRow[]): number[] {
   const all = parts.reduce((sum, {count}) => sum + count, 0)
   return parts.map(({count}) => count / (all || 1))
 }
@@ -132,7 +132,7 @@ export const benfordTest: LedgerTest = {
     const rows = parts.reduce((sum, {count}) => sum + count, 0)
     if (rows < minRowsForDigits)
       return {hits: [], parts, said: [{key: 'analysis.remark.tooFew', values: {rows, fewest: minRowsForDigits}}]}
-    const shares = calculateDigitShares(parts)
+    const shares = calculateFirstDigitProportions(parts)
     const digits = shares.flatMap((share, place) => (isTooOften(share, place + 1, rows) ? place + 1 : []))
     const wholeDigit = (digit: number): LedgerHit => ({
       lines: linesWhere(book, parts[digit - 1]?.count ?? 0, (line) => digitOf(line) === digit),

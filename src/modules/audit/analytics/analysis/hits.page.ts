@@ -12,7 +12,7 @@ import {type BreakdownRow, isSample, type ResultKind, type StoredHit} from './an
 import {getLedgerShape} from './book.store.ts'
 import {getLedgerAmountField} from './book.ts'
 import {ageingBandLimits} from './days.ts'
-import {benfordExpectedShare, calculateDigitShares} from './first-digits.ts'
+import {benfordExpectedShare, calculateFirstDigitProportions} from './first-digits.ts'
 import {listTestDisplayFields} from './ledger-tests.ts'
 import {
   formatHitNote,
@@ -32,13 +32,16 @@ export type NumberedHit = StoredHit & {number: number; explanation?: HitExplanat
  * Numbers the items that a ledger test flagged, and attaches the auditors' explanations. Explained items keep their
  * numbers but are listed last.
  */
-export const numberedHits = (result: ResultWithExplanations): NumberedHit[] =>
+export const listNumberedHitsWithExplanations = (result: ResultWithExplanations): NumberedHit[] =>
   parseStoredHits(result)
     .map((hit, at) => ({...hit, number: at + 1, explanation: result.review?.explained.get(hitKey(hit))}))
     .sort((a, b) => Number(!b.explanation) - Number(!a.explanation))
 
-export const explanationText = (state: 'explained' | 'grown', explanation: HitExplanationTable, t: Translate): string =>
-  t(`hit.${state}`, {reason: explanation.reason, by: explanation.recordedByName, at: explanation.recordedAt})
+export const formatHitExplanation = (
+  state: 'explained' | 'grown',
+  explanation: HitExplanationTable,
+  t: Translate,
+): string => t(`hit.${state}`, {reason: explanation.reason, by: explanation.recordedByName, at: explanation.recordedAt})
 
 /** Returns the first hits until they total `maxRows` rows, truncating each hit to `maxRowsPerHit` rows. */
 export function takeFirstHits(hits: readonly NumberedHit[], maxRows: number, maxRowsPerHit: number): NumberedHit[] {
@@ -124,7 +127,7 @@ export async function hitTable(
         ...[formatHitNote(result.kind, hit, t) ?? []].flat(),
         ...(['explained', 'grown'] as const).flatMap((state) => {
           const explanation = result.review?.[state].get(hitKey(hit))
-          return explanation ? explanationText(state, explanation, t) : []
+          return explanation ? formatHitExplanation(state, explanation, t) : []
         }),
       ],
       explanationId: hit.explanation?.id ?? null,
@@ -165,7 +168,7 @@ export function buildBreakdownTable(result: LedgerResultTable, t: Translate) {
       ...[formatWithCommas(part.count), ...more(part, at)].map(numericCell),
     ])
   if (result.kind === 'firstDigits') {
-    const shares = calculateDigitShares(parts)
+    const shares = calculateFirstDigitProportions(parts)
     const compared = (_: BreakdownRow, at: number) => [shares[at] ?? 0, benfordExpectedShare(at + 1)].map(percent)
     return {head: head('digit', 'share', 'expected'), rows: rows((at) => String(at + 1), compared)}
   }

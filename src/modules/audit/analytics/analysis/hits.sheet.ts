@@ -2,7 +2,7 @@
 import {type Reader, translator, yieldToEventLoop} from '#core'
 import {notFound} from '#lib'
 import type {ExportCellValue} from '#lib/sheets'
-import type {Sheet, SheetLoader} from '#services/lists'
+import type {SheetLoader, SpreadsheetExport} from '#services/lists'
 import {formatInstant} from '#thai'
 import {type LedgerDisplayColumn, ledgerDisplayColumns} from '../ledger/ledger.page.ts'
 import {ledgers} from '../ledger/ledger.store.ts'
@@ -12,9 +12,9 @@ import {applyAuditorExplanations} from './explanation.ts'
 import {
   type LedgerWithResult,
   type Locale,
+  listNumberedHitsWithExplanations,
   listResultProvenance,
   loadLedgerRowsByLine,
-  numberedHits,
 } from './hits.page.ts'
 import {areAllHitsStored, loadColumnsForAnalyses, runAnalysisQuery, summariseHits} from './outcome.ts'
 import {ledgerResultsByIds} from './result.store.ts'
@@ -40,7 +40,7 @@ export const loadHitsSheet: SheetLoader = async ({db}, {ability}, {query, lang})
   )
 }
 
-export function hitsSheet(db: Reader, read: LedgerWithResult, locale: Locale): Sheet {
+export function hitsSheet(db: Reader, read: LedgerWithResult, locale: Locale): SpreadsheetExport {
   const {ledger, result} = read
   const {lang, t} = locale
   const columns = ledgerDisplayColumns(ledger, lang, t)
@@ -63,7 +63,7 @@ export function hitsSheet(db: Reader, read: LedgerWithResult, locale: Locale): S
   async function* rows() {
     const hits = await allHits(db, read)
     let text: string | null = [...(hits ? [] : [t('hit.sheet.storedOnly')]), ...source].join(' · ')
-    for (const some of hitLines(hits ?? numberedHits(result))) {
+    for (const some of hitLines(hits ?? listNumberedHitsWithExplanations(result))) {
       const lines = some.map(({line}) => line)
       const found = await loadLedgerRowsByLine(db, ledger.id, lines)
       for (const {number, line, hit} of some) {
@@ -140,7 +140,7 @@ function* hitLines(hits: SheetHits) {
  * the original.
  */
 async function allHits(db: Reader, {ledger, result}: LedgerWithResult): Promise<SheetHits | null> {
-  const stored = numberedHits(result)
+  const stored = listNumberedHitsWithExplanations(result)
   if (areAllHitsStored(result, stored)) return stored
   const params = {...parseAnalysisQuery(result), isEarlier: result.packedHits === null}
   const book = await loadColumnsForAnalyses(db, ledger, [params])

@@ -1,15 +1,21 @@
 // The registry of ledger tests, and which of them apply to a given ledger.
 import type {LedgerField} from '../ledger/ledger.ts'
-import {nonPositiveAmountTest, oneTimePayeeTest, roundSumsTest, underLimitTest, unusualAmountTest} from './amounts.ts'
+import {
+  justUnderProcurementLimitTest,
+  nonPositiveAmountTest,
+  oneTimePayeeTest,
+  roundSumsTest,
+  unusualAmountTest,
+} from './amounts.ts'
 import {ledgerTestGroups, ledgerTestKinds, type TestKind} from './analysis.ts'
 import {abnormalBalancesTest, balanceFootingTest, unbalancedVouchersTest} from './balances.ts'
 import {type LedgerShape, type LedgerTest, listColumnSourceFields} from './book.ts'
 import {emptyCellsTest, unreadableCellsTest} from './cells.ts'
 import {ageingTest, holidayDatesTest, latePaymentTest, outsidePeriodTest, weekendDatesTest} from './days.ts'
 import {
-  differentPayeeTest,
   duplicatePaymentsTest,
   nearDuplicatePaymentsTest,
+  sameReferenceDifferentPayeeTest,
   sameReferenceTest,
   similarAmountsTest,
 } from './duplicate-payments.ts'
@@ -20,8 +26,8 @@ import {
   aboveReferencePriceTest,
   directPurchaseLimitTest,
   sellerShareTest,
-  splitByPayeeTest,
-  splitBySubjectTest,
+  splitPurchasesByPayeeTest,
+  splitPurchasesBySubjectTest,
 } from './procurement.ts'
 
 export const ledgerTests: Record<TestKind, LedgerTest> = {
@@ -29,7 +35,7 @@ export const ledgerTests: Record<TestKind, LedgerTest> = {
     aboveReference: aboveReferencePriceTest,
     aboveBudget: aboveBudgetTest,
     methodLimit: directPurchaseLimitTest,
-    splitSubject: splitBySubjectTest,
+    splitSubject: splitPurchasesBySubjectTest,
     sellerShare: sellerShareTest,
   },
   ...{
@@ -37,7 +43,7 @@ export const ledgerTests: Record<TestKind, LedgerTest> = {
     nearDoubles: nearDuplicatePaymentsTest,
     nearAmounts: similarAmountsTest,
     sameReference: sameReferenceTest,
-    otherParty: differentPayeeTest,
+    otherParty: sameReferenceDifferentPayeeTest,
   },
   ...{
     gaps: numberGapsTest,
@@ -55,8 +61,8 @@ export const ledgerTests: Record<TestKind, LedgerTest> = {
   notPositive: nonPositiveAmountTest,
   oneTime: oneTimePayeeTest,
   roundSums: roundSumsTest,
-  splitting: splitByPayeeTest,
-  underLimit: underLimitTest,
+  splitting: splitPurchasesByPayeeTest,
+  underLimit: justUnderProcurementLimitTest,
   unusual: unusualAmountTest,
   firstDigits: benfordTest,
   ...{abnormalBalances: abnormalBalancesTest, unfooted: balanceFootingTest, unbalanced: unbalancedVouchersTest},

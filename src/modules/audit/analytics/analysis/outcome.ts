@@ -28,7 +28,7 @@ import {ledgerTests} from './ledger-tests.ts'
 import {createHitPacker} from './packed-hits.ts'
 import {drawLedgerSample} from './samples.ts'
 
-export const maxStoredRows = 5000
+export const maxStoredAnalysisRows = 5000
 const maxStoredPerHit = 500
 const hitBatchSize = 5000
 
@@ -157,12 +157,12 @@ export async function summariseHits(
 type Weight = Pick<StoredHit, 'grade' | 'amount'>
 const byWeight = (a: Weight, b: Weight): number => (a.grade ?? 0) - (b.grade ?? 0) || b.amount - a.amount
 
-/** Sorts hits by significance in place, and returns as many as fit within `maxStoredRows`. */
+/** Sorts hits by significance in place, and returns as many as fit within `maxStoredAnalysisRows`. */
 function selectTopHits(hits: StoredHit[]): StoredHit[] {
   hits.sort((a, b) => byWeight(a, b) || (a.lines[0] ?? 0) - (b.lines[0] ?? 0))
   let rows = 0
   return hits.filter(({lines}) => {
     rows += lines.length
-    return rows <= maxStoredRows
+    return rows <= maxStoredAnalysisRows
   })
 }

@@ -128,7 +128,7 @@ function* findWindowsOverLimit({day, amount}: NumericLedger, lines: Int32Array, 
   }
 }
 
-export const splitByPayeeTest: LedgerTest = {
+export const splitPurchasesByPayeeTest: LedgerTest = {
   kinds: purchaseLedgerKinds,
   reads: ['party', 'day', 'amount'],
   consults: splitTestColumns,
@@ -140,7 +140,7 @@ export const splitByPayeeTest: LedgerTest = {
 }
 
 /** Flags possible split purchases of the same subject. A ledger without dates is treated as a single period. */
-export const splitBySubjectTest: LedgerTest = {
+export const splitPurchasesBySubjectTest: LedgerTest = {
   kinds: ['contracts'],
   reads: ['subject', 'amount'],
   consults: [...splitTestColumns, 'day'],

@@ -2,7 +2,7 @@ import {type Tx, translator} from '#core'
 import {conflict} from '#lib'
 import {selectLedgerRows} from '../ledger/ledger.store.ts'
 import type {LedgerTable} from '../ledger/tables.ts'
-import {lockTestableEngagement} from './analysis.actions.ts'
+import {lockEngagementForLedgerTests} from './analysis.actions.ts'
 import {draftFindingFromResults} from './attached-results.actions.ts'
 import {describeLedgerHits} from './explanation.page.ts'
 import {ledgerFindingColumns, toTabSeparatedText} from './finding-text.ts'
@@ -22,11 +22,11 @@ const locale = {lang: 'th', t} as const
 /**
  * Drafts a finding from a ledger row and all the tests that it fails.
  * @returns the finding's id
- * @throws Refusal as `lockTestableEngagement` and `addFinding` do; conflict if the row fails no test or already has a
+ * @throws Refusal as `lockEngagementForLedgerTests` and `addFinding` do; conflict if the row fails no test or already has a
  * finding
  */
 export async function draftFindingFromRow(tx: Tx, ledger: LedgerTable, line: number): Promise<string> {
-  const engagement = await lockTestableEngagement(tx, ledger)
+  const engagement = await lockEngagementForLedgerTests(tx, ledger)
   const failures = (await rankLedgerRows(tx.db, ledger)).failuresOf(line)
   const [row] = await selectLedgerRows(tx.db, ledger.id, [line])
   if (!row || failures.length === 0) throw conflict('hit.problem.notOpen')

@@ -10,11 +10,11 @@ import {explanationPath, ledgerRowRankingPath, ledgerTestsPath, resultPath} from
 import {getLedgerShape} from './book.store.ts'
 import {buildHitRowCells, buildHitTableHead, type Locale, listHitColumns, loadLedgerRowsByLine} from './hits.page.ts'
 import {listAvailableLedgerTests} from './ledger-tests.ts'
-import {maxStoredRows} from './outcome.ts'
+import {maxStoredAnalysisRows} from './outcome.ts'
 import {isTestUsedInRowRanking, type LedgerRowRanking, rankLedgerRows} from './ranking.ts'
 import type {LedgerContext} from './read-ledger.ts'
 import {findingsOfLedger} from './result.store.ts'
-import {describeResultCoverage, formatAnalysisName, formatHitNote, linesOfHits} from './result.ts'
+import {describeResultCoverage, formatAnalysisName, formatHitNote, iterateHitLineNumbers} from './result.ts'
 import {buildAnalysisPageHead} from './tests.page.ts'
 
 const rowsOnPage = 50
@@ -24,7 +24,7 @@ const rowsOnPage = 50
  * test.
  */
 export function describeRankingBasis(ledger: LedgerTable, {results}: LedgerRowRanking, t: Translate): string[] {
-  const earlier = results.filter((result) => !linesOfHits(result))
+  const earlier = results.filter((result) => !iterateHitLineNumbers(result))
   const counts = {
     tests: results.length - earlier.length,
     notRun: listAvailableLedgerTests(getLedgerShape(ledger)).filter(
@@ -88,7 +88,7 @@ export async function rankingPage(db: Reader, read: LedgerContext, query: Record
     head: buildHitTableHead(columns),
     items: lines.map(itemOf),
     ticks: explain && {action: explain, result: null, all: null},
-    workbook: {href: `${path}/rows.xlsx`, byJob: total > maxStoredRows, submission: newId()},
+    workbook: {href: `${path}/rows.xlsx`, byJob: total > maxStoredAnalysisRows, submission: newId()},
     pager: buildPager(
       after > 0 ? path : null,
       after + rowsOnPage < total ? withQuery(path, {after: after + rowsOnPage}) : null,

@@ -1,7 +1,7 @@
 // The whole ranking as a workbook, with a column for each test to filter by.
 import {type Reader, translator, yieldToEventLoop} from '#core'
 import {orNotFound} from '#lib'
-import type {Sheet, SheetLoader} from '#services/lists'
+import type {SheetLoader, SpreadsheetExport} from '#services/lists'
 import {ledgerDisplayColumns} from '../ledger/ledger.page.ts'
 import {ledgers} from '../ledger/ledger.store.ts'
 import type {LedgerTable} from '../ledger/tables.ts'
@@ -19,7 +19,7 @@ export const loadRankingSheet: SheetLoader = async ({db}, {ability}, {query, lan
   return rankingSheet(db, ledger, {lang, t: translator(lang)})
 }
 
-export async function rankingSheet(db: Reader, ledger: LedgerTable, {lang, t}: Locale): Promise<Sheet> {
+export async function rankingSheet(db: Reader, ledger: LedgerTable, {lang, t}: Locale): Promise<SpreadsheetExport> {
   const ranking = await rankLedgerRows(db, ledger)
   const tests = ranking.results.filter(({hitCount}) => hitCount)
   const columns = ledgerDisplayColumns(ledger, lang, t)

@@ -2,7 +2,7 @@
 import {type Reader, yieldToEventLoop} from '#core'
 import type {LedgerTable} from '../ledger/tables.ts'
 import {applyExplanationsToResults, iterateUnexplainedRowGroups} from './explanation.ts'
-import {type NumberedHit, numberedHits} from './hits.page.ts'
+import {listNumberedHitsWithExplanations, type NumberedHit} from './hits.page.ts'
 import {ledgerResultsByIds, listLedgerResults} from './result.store.ts'
 import {latestTestResults, type ResultWithExplanations} from './result.ts'
 import {loadRowAmounts} from './row-amounts.ts'
@@ -60,7 +60,9 @@ function addResultScores(result: ResultWithExplanations, scores: Uint8Array) {
   let stored: Map<number, NumberedHit> | undefined
   const hitOf = (line: number) => {
     stored ??= new Map(
-      numberedHits(result).flatMap((hit) => (hit.explanation ? [] : hit.lines.map((each) => [each, hit] as const))),
+      listNumberedHitsWithExplanations(result).flatMap((hit) =>
+        hit.explanation ? [] : hit.lines.map((each) => [each, hit] as const),
+      ),
     )
     return stored.get(line)
   }

@@ -59,7 +59,7 @@ export function assertLedgerTestable({why}: LedgerContext): void {
 }
 
 /** The forms that test a ledger or use its results. */
-export const ledgerForms = (router: Routes, deps: Deps) =>
+export const createLedgerAnalysisFormGroup = (router: Routes, deps: Deps) =>
   formGroup<LedgerContext>(router, deps, {messages: 'analysis', load: (ctx) => loadLedgerForTester(ctx, deps)})
 
 /**

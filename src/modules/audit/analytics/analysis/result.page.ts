@@ -16,20 +16,20 @@ import {
   resultPath,
   samplesPath,
 } from './analysis.ts'
-import {benfordExpectedShare, calculateDigitShares, lowestDigitPair} from './first-digits.ts'
+import {benfordExpectedShare, calculateFirstDigitProportions, lowestDigitPair} from './first-digits.ts'
 import {
   buildBreakdownTable,
   type HitTable,
   type Locale,
+  listNumberedHitsWithExplanations,
   listResultProvenance,
   type NumberedHit,
-  numberedHits,
   takeFirstHits,
   toHitViewModel,
 } from './hits.page.ts'
 import {areAllHitsStored} from './outcome.ts'
 import {crumbsToLedger, type LedgerContext} from './read-ledger.ts'
-import type {findingsOfLedger, LedgerResultOverview, listPapersWithResult} from './result.store.ts'
+import type {findingsOfLedger, LedgerResultOverview, listWorkingPapersCitingResult} from './result.store.ts'
 import {
   describeAnalysis,
   describeAnalysisOutcome,
@@ -37,7 +37,7 @@ import {
   formatAnalysisName,
   formatHitCounts,
   formatResultRemarks,
-  linesOfHits,
+  iterateHitLineNumbers,
   parseAnalysisQuery,
   parseResultSummary,
   parseStoredHits,
@@ -54,7 +54,7 @@ const plot = {left: 10, step: 46, bar: 30, top: 22, floor: 182}
 function buildFirstDigitChart(result: LedgerResultTable) {
   const {parts} = parseResultSummary(result)
   if (result.kind !== 'firstDigits' || !parts) return null
-  const shares = calculateDigitShares(parts)
+  const shares = calculateFirstDigitProportions(parts)
   const yOf = (share: number) =>
     Math.round(plot.floor - (share / Math.max(benfordExpectedShare(1), ...shares)) * (plot.floor - plot.top))
   const bars = shares.map((share, at) => {
@@ -142,7 +142,7 @@ type ResultPageData = LedgerContext & {
   beyond: {id: string; text: string}[]
   progress: JobProgress | null
   others: readonly LedgerResultOverview[]
-  papers: Awaited<ReturnType<typeof listPapersWithResult>>
+  papers: Awaited<ReturnType<typeof listWorkingPapersCitingResult>>
   findings: Awaited<ReturnType<typeof findingsOfLedger>>
 }
 
@@ -153,13 +153,13 @@ export function resultPage(read: ResultPageData, locale: Locale) {
   const path = resultPath(ledger, result.id)
   const list = isSample(kind) ? 'samples' : 'tests'
   const above = isSample(kind) ? samplesPath(ledger) : ledgerTestsPath(ledger)
-  const hits = numberedHits(result)
+  const hits = listNumberedHitsWithExplanations(result)
   const isEnded = result.hitCount !== null
   const isStored = areAllHitsStored(result, hits)
   const first = hits.findIndex(({number}) => number === read.table.hits[0]?.place) + 1
   const last = Math.max(first - 1, 0) + read.table.hits.length
   const open = hits.filter(({explanation}) => !explanation).length
-  const isEarlier = isEnded && !linesOfHits(result)
+  const isEarlier = isEnded && !iterateHitLineNumbers(result)
   const explain = writes && !isSample(kind) && !isEarlier ? explanationPath(ledger, 'new') : null
   const coverage = describeResultCoverage(ledger, result, t)
   const counts =

@@ -3,7 +3,7 @@ import {conflict, idPattern, notFound, orNotFound, pluckIds} from '#lib'
 import {scheduleJob} from '#services/jobs'
 import {listRoutes, sendSheet} from '#services/lists'
 import {type Ctx, field, formGroup, getPageReader, parseQueryParams, type Routes} from '#web'
-import {requiredTickedIds} from '#web/fields'
+import {requiredCheckboxIdsSchema} from '#web/fields'
 import {workingPaperRoute} from '../../fieldwork/paper/paper-route.ts'
 import {loadEngagementForWorkingPapers, loadWorkingPaper} from '../../fieldwork/paper/read-paper.ts'
 import {workingPaperPath} from '../../fieldwork/paper/working-paper.ts'
@@ -15,17 +15,22 @@ import {
   draftFindingFromHit,
 } from './attached-results.actions.ts'
 import {explainHits, revokeExplanation} from './explanation.actions.ts'
-import {describeExplainedHits, describeLedgerHits, hitId, listExplanationsOfOmittedItems} from './explanation.page.ts'
+import {
+  buildLedgerHitId,
+  describeExplainedHits,
+  describeLedgerHits,
+  listExplanationsOfUnlistedHits,
+} from './explanation.page.ts'
 import {listExplanationBatch} from './explanation.store.ts'
 import {applyAuditorExplanations, applyExplanationsToResults, iterateUnexplainedRowGroups} from './explanation.ts'
-import {explanationText, hitTable, numberedHits} from './hits.page.ts'
+import {formatHitExplanation, hitTable, listNumberedHitsWithExplanations} from './hits.page.ts'
 import {hitsSheet} from './hits.sheet.ts'
-import {areAllHitsStored, maxStoredRows} from './outcome.ts'
+import {areAllHitsStored, maxStoredAnalysisRows} from './outcome.ts'
 import {loadResultsForRowRanking} from './ranking.ts'
 import {
   assertLedgerTestable,
+  createLedgerAnalysisFormGroup,
   crumbsToLedger,
-  ledgerForms,
   ledgerRoute,
   loadLedgerContext,
   loadLedgerForTester,
@@ -36,8 +41,8 @@ import {
   findingsOfLedger,
   ledgerResultsByIds,
   listLedgerResults,
-  listPapersWithResult,
   listWorkingPaperOptions,
+  listWorkingPapersCitingResult,
   loadResultProgress,
 } from './result.store.ts'
 import {describeAnalysisOutcome, formatAnalysisName, latestTestResults, parseStoredHits} from './result.ts'
@@ -48,13 +53,13 @@ const resultRoute = `${ledgerRoute}/results/:resultId`
  * Registers the routes that show a ledger result, export it, attach it to a working paper and draft a finding from it.
  */
 export function resultRoutes(router: Routes, deps: Deps): void {
-  ledgerForms(router, deps)('toPaper', {
+  createLedgerAnalysisFormGroup(router, deps)('toPaper', {
     path: `${ledgerRoute}/results/paper`,
     load: (ctx: Ctx) => loadAttachableResults(ctx, deps),
     requireOpen: assertLedgerTestable,
     fields: {
       paperId: field.reference({label: 'paper.one', help: 'analysis.paper.signedHelp', blank: null}),
-      results: field.custom({kind: 'checkboxes', label: 'analysis.paper.results'}, requiredTickedIds()),
+      results: field.custom({kind: 'checkboxes', label: 'analysis.paper.results'}, requiredCheckboxIdsSchema()),
     },
     async widgets({ledger, offered}, t) {
       const papers = (await listWorkingPaperOptions(deps.db, ledger.engagementId)).map(
@@ -105,7 +110,7 @@ export function resultRoutes(router: Routes, deps: Deps): void {
   button('finding', {
     postTo: `${resultRoute}/findings`,
     load: (ctx: Ctx) => loadCompletedResult(ctx, deps),
-    fields: {hit: field.asRemovableField(field.integer(1, maxStoredRows))},
+    fields: {hit: field.asRemovableField(field.integer(1, maxStoredAnalysisRows))},
     adapt: (_, {state}) => (state.body.hit === 'all' ? {hit: null} : {}),
     run: (tx, data, {hit}) => draftFindingFromHit(tx, data, hit),
     redirect: findingPath,
@@ -147,15 +152,20 @@ async function loadResult(ctx: Ctx, deps: Deps) {
   const all = isSample(result.kind) ? [] : await listLedgerResults(db, ledger.id)
   const more = {
     result,
-    table: await hitTable(db, {ledger, result}, requestedHits(numberedHits(result), parseQueryParams(ctx)), reader),
-    beyond: await listExplanationsOfOmittedItems(db, {ledger, result}, reader),
+    table: await hitTable(
+      db,
+      {ledger, result},
+      requestedHits(listNumberedHitsWithExplanations(result), parseQueryParams(ctx)),
+      reader,
+    ),
+    beyond: await listExplanationsOfUnlistedHits(db, {ledger, result}, reader),
     progress: await loadResultProgress(db, result),
     others: await applyExplanationsToResults(
       db,
       ledger,
       all.filter(({id, kind, hitCount}) => kind === result.kind && id !== result.id && hitCount !== null),
     ),
-    papers: await listPapersWithResult(db, ledger.engagementId, result.id),
+    papers: await listWorkingPapersCitingResult(db, ledger.engagementId, result.id),
     findings: await findingsOfLedger(db, ledger.id),
   }
   return resultPage({...data, ...more}, reader)
@@ -209,7 +219,7 @@ export function explanationRoutes(router: Routes, deps: Deps): void {
     requireOpen: assertLedgerTestable,
     fields: {
       reason: field.textarea(1000, {help: true, rows: 3}),
-      hits: field.custom({kind: 'checkboxes'}, requiredTickedIds()),
+      hits: field.custom({kind: 'checkboxes'}, requiredCheckboxIdsSchema()),
     },
     async widgets({ledger, hits, isCut}, _, ctx) {
       const described = await describeLedgerHits(deps.db, ledger, hits, getPageReader(ctx, deps))
@@ -234,7 +244,7 @@ export function explanationRoutes(router: Routes, deps: Deps): void {
     widgets: ({others}) => ({together: others > 0 ? {values: {others}} : null}),
     async lead({ledger, explanation}, t, ctx) {
       const [described] = await describeExplainedHits(deps.db, ledger, [explanation], getPageReader(ctx, deps))
-      return {hit: described?.label ?? '', explanation: explanationText('explained', explanation, t)}
+      return {hit: described?.label ?? '', explanation: formatHitExplanation('explained', explanation, t)}
     },
     page,
     run: (tx, {ledger, explanation}, input) => revokeExplanation(tx, ledger, explanation.id, input),
@@ -261,13 +271,13 @@ async function loadSelectedHits(ctx: Ctx, deps: Deps) {
   const query = new URLSearchParams(ctx.querystring)
   const ticks = new Set(query.getAll('tick').map(Number))
   const hits = result
-    ? numberedHits(await applyAuditorExplanations(deps.db, ledger, result))
+    ? listNumberedHitsWithExplanations(await applyAuditorExplanations(deps.db, ledger, result))
         .filter(({number, explanation}) => !explanation && (query.has('all') || ticks.has(number)))
-        .map((hit) => ({...hit, kind: result.kind, id: hitId(result, hit)}))
+        .map((hit) => ({...hit, kind: result.kind, id: buildLedgerHitId(result, hit)}))
     : (await loadResultsForRowRanking(deps.db, ledger)).flatMap((each) =>
         iterateUnexplainedRowGroups(each)
           .filter((lines) => lines.some((line) => ticks.has(line)))
-          .map((lines) => ({lines, kind: each.kind, id: hitId(each, {lines})}))
+          .map((lines) => ({lines, kind: each.kind, id: buildLedgerHitId(each, {lines})}))
           .toArray(),
       )
   return {...data, hits: hits.slice(0, maxHitsPerExplanation), isCut: hits.length > maxHitsPerExplanation}

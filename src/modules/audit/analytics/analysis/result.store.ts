@@ -52,7 +52,7 @@ export async function loadResultProgress(
 }
 
 /** Lists the working papers to which a result is attached, ordered by reference. */
-export const listPapersWithResult = (db: Reader, engagementId: string, resultId: string) =>
+export const listWorkingPapersCitingResult = (db: Reader, engagementId: string, resultId: string) =>
   db
     .selectFrom('workingPaper')
     .select(['id', 'engagementId', 'reference', 'title'])
@@ -78,7 +78,7 @@ const selectActiveFindings = (db: Reader) =>
     .orderBy('finding.number')
 
 /** The findings that were drafted from a result and not withdrawn. */
-export const listResultFindings = (db: Reader, resultId: string) =>
+export const listFindingsDraftedFromResult = (db: Reader, resultId: string) =>
   selectActiveFindings(db).where('resultId', '=', resultId).where('ledgerFinding.line', 'is', null).execute()
 
 /** Lists the findings drafted from any of a ledger's results or from its ranking, except withdrawn findings. */

@@ -67,7 +67,7 @@ export const hitKey = ({lines, count}: LedgerHit & {count?: number}): string => 
  * Returns the line numbers of every hit. Returns null for a large result from an earlier release, which did not store
  * them all.
  */
-export function linesOfHits(result: LedgerResultTable): IteratorObject<number[]> | null {
+export function iterateHitLineNumbers(result: LedgerResultTable): IteratorObject<number[]> | null {
   if (result.packedHits) return unpackHitLines(result.packedHits)
   const hits = parseStoredHits(result)
   return areAllHitsStored(result, hits) ? hits.values().map(({lines}) => lines) : null

@@ -12,7 +12,7 @@ import {
 } from './book.ts'
 
 /** Returns whether a row is outside the sampled population because its amount has the opposite sign. */
-export const hasOppositeSign = (book: NumericLedger, side: AnalysisParameters['side'], line: number): boolean =>
+export const isRowExcludedBySign = (book: NumericLedger, side: AnalysisParameters['side'], line: number): boolean =>
   side !== undefined && book.amount[line]! < 0 !== (side === 'negative')
 
 /**
@@ -80,13 +80,15 @@ function drawRandomSample(
   const places = drawSample({count, size, seed, method: 'random'})
   const hits: LedgerHit[] = []
   for (let line = 1, passed = 0; hits.length < size; line++)
-    if (!hasOppositeSign(book, side, line) && ++passed === places[hits.length]) hits.push({lines: [line]})
+    if (!isRowExcludedBySign(book, side, line) && ++passed === places[hits.length]) hits.push({lines: [line]})
   return {hits}
 }
 
 function drawStratifiedSample(book: NumericLedger, {size, seed, bounds, side}: AnalysisParameters): LedgerTestOutput {
   const stratumOf = (line: number) =>
-    hasOppositeSign(book, side, line) ? -1 : bounds.findLastIndex((bound) => absoluteRowAmount(book, line) > bound) + 1
+    isRowExcludedBySign(book, side, line)
+      ? -1
+      : bounds.findLastIndex((bound) => absoluteRowAmount(book, line) > bound) + 1
   const parts = allocateToStrata(buildLedgerBreakdown(book, bounds.length + 1, stratumOf), size, side ? 2 : 1)
   const strata = parts.map(({count, drawn}, place) => ({
     places: new Set(drawSample({count, size: drawn, seed: `${seed}/${place + 1}`, method: 'random'})),
@@ -146,7 +148,7 @@ function drawMonetaryUnitSample(
   const drawn = left > 0 ? drawSample({count: total - full.amount, size: left, seed, method: 'interval'}) : []
   const hits: LedgerHit[] = []
   for (let line = 1, sum = 0, next = 0; line <= book.count; line++) {
-    const amount = hasOppositeSign(book, side, line) ? 0 : absoluteRowAmount(book, line)
+    const amount = isRowExcludedBySign(book, side, line) ? 0 : absoluteRowAmount(book, line)
     const first = next
     if (amount >= full.from) hits.push({lines: [line]})
     else sum += amount

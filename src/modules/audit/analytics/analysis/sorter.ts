@@ -8,14 +8,14 @@ export type NumericColumnValues = Float32Array | Float64Array
  * Returns the line numbers that pass `wanted` and have a value in every key column, sorted by those keys and then by
  * line. The next call overwrites the returned array. Columns that were not loaded are ignored.
  */
-export type LineSorter = (
+export type LedgerLineSorter = (
   keys: readonly NumericColumnValues[],
   wanted?: (line: number) => boolean,
 ) => Promise<Int32Array>
 
 const radix = 2 ** 16
 
-export function createLineSorter(count: number): LineSorter {
+export function createLineSorter(count: number): LedgerLineSorter {
   const lists = [new Int32Array(count), new Int32Array(count)] as const
   const digits = new Uint16Array(count + 1)
   const starts = new Int32Array(radix + 1)

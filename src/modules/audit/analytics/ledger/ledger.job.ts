@@ -1,7 +1,7 @@
 // The job that parses a ledger's file and stores its rows. A rerun replaces the rows stored before.
 import {createHash, hash} from 'node:crypto'
 import {type Deps, transact} from '#core'
-import {orNotFound, Refusal, releasableBytes, releaseBuffer} from '#lib'
+import {allocateReleasableBuffer, orNotFound, Refusal, releaseBuffer} from '#lib'
 import {runInWorker, unpackRows} from '#lib/sheets'
 import {buildAuditImportTarget, type CellProblem, type ImportRemark, listUnansweredImportQuestions} from '#lib/tables'
 import {loadExpectedImportAgency} from '#modules/personnel'
@@ -9,7 +9,7 @@ import {loadUploadedFile, saveImportParseResult} from '#services/imports'
 import type {JobRun, JobRunner} from '#services/jobs'
 import {engagementById} from '../../fieldwork/engagement/engagement.store.ts'
 import {deleteLedgerRowBatch, insertLedgerRows, ledgers} from './ledger.store.ts'
-import {ledgerFields, ledgerPath, moneyFields, totalField} from './ledger.ts'
+import {getLedgerReconciliationField, ledgerFields, ledgerPath, moneyFields} from './ledger.ts'
 import type {LedgerParseOptions, ParsedLedger, ParsedLedgerRow} from './read-rows.ts'
 import type {LedgerTable, NewLedgerRow} from './tables.ts'
 
@@ -58,7 +58,7 @@ export function createLedgerAccumulator(
       rowsHash: hash.digest('hex'),
       rowCount,
       unreadCount,
-      total: sums[totalField(fields)],
+      total: sums[getLedgerReconciliationField(fields)],
       firstDay: firstDay ?? null,
       lastDay: lastDay ?? null,
     }),
@@ -121,7 +121,7 @@ async function readFile(deps: Deps, {id, kind, title, engagementId}: LedgerTable
     ...buildAuditImportTarget(fiscalYear, title),
     agency: await loadExpectedImportAgency(deps.db, agencyId),
   }
-  const {bytes, answers} = await loadUploadedFile(deps, id, releasableBytes)
+  const {bytes, answers} = await loadUploadedFile(deps, id, allocateReleasableBuffer)
   const fileHash = hash('sha256', bytes)
   const task = {bytes, kind, target, answers, today: deps.clock.today()}
   return {

@@ -7,13 +7,14 @@ import {type RecordTimeline, toHistoryViewModel} from '#services/history'
 import type {buildImportPanel} from '#services/imports'
 import {isJobActive, type JobProgress} from '#services/jobs'
 import {formatBaht, formatDay, formatWithCommas, type Lang} from '#thai'
-import {buildPager, callout, confirmButton, listPage, optionalFact, type PageReader, pageHead} from '#web'
+import {buildPager, callout, confirmButton, listPage, optionalFact, type PageViewerContext, pageHead} from '#web'
 import {engagementPath, engagementsPath} from '../../fieldwork/engagement/engagement.ts'
 import type {EngagementTable} from '../../fieldwork/engagement/tables.ts'
 import {getWorkingPaperReadOnlyReason, workingPaperPath} from '../../fieldwork/paper/working-paper.ts'
 import {findingPath} from '../../follow-up/finding/finding.ts'
 import type {listLedgerDependants} from './ledger.store.ts'
 import {
+  getLedgerReconciliationField,
   isLedgerReconciled,
   type LedgerField,
   ledgerPath,
@@ -21,7 +22,6 @@ import {
   moneyFields,
   parseLedgerFields,
   priceFields,
-  totalField,
 } from './ledger.ts'
 import type {LedgerRowTable, LedgerTable} from './tables.ts'
 
@@ -49,7 +49,7 @@ type LedgerPageData = {
   history: RecordTimeline
 }
 
-export function ledgerPage(read: LedgerPageData, reader: PageReader) {
+export function ledgerPage(read: LedgerPageData, reader: PageViewerContext) {
   const {engagement, ledger, job, isOpen, reading, files, history} = read
   const {t} = reader
   const href = ledgerPath(ledger)
@@ -106,7 +106,7 @@ function withdrawnNotice(ledger: LedgerTable, resting: LedgerDependants, t: Tran
   }
 }
 
-function buildUnreadRowsNotice({ledger, asked: params}: LedgerPageData, {t}: PageReader) {
+function buildUnreadRowsNotice({ledger, asked: params}: LedgerPageData, {t}: PageViewerContext) {
   if (!ledger.unreadCount) return null
   const href = ledgerPath(ledger)
   const other = params.unread
@@ -116,7 +116,7 @@ function buildUnreadRowsNotice({ledger, asked: params}: LedgerPageData, {t}: Pag
   return {tone: 'attention', title, text: t('ledger.unreadText'), items: [other]}
 }
 
-function buildRowsTable({ledger, rows, asked: params}: LedgerPageData, {lang, t}: PageReader) {
+function buildRowsTable({ledger, rows, asked: params}: LedgerPageData, {lang, t}: PageViewerContext) {
   const columns = ledgerDisplayColumns(ledger, lang, t)
   const from = (after: number) => `${ledgerPath(ledger)}?${params.unread ? 'unread=yes&' : ''}after=${after}#rows`
   const next = rows.length > ledgerRowsPerPage ? from(rows[ledgerRowsPerPage - 1]!.line) : null
@@ -138,7 +138,7 @@ function buildRowsTable({ledger, rows, asked: params}: LedgerPageData, {lang, t}
   }
 }
 
-function buildLedgerFacts(ledger: LedgerTable, {lang, t}: PageReader) {
+function buildLedgerFacts(ledger: LedgerTable, {lang, t}: PageViewerContext) {
   const {total, controlTotal, controlCount, firstDay, lastDay, confirmedOn} = ledger
   const baht = (satang: number) => `${formatBaht(satang)} ${t('form.moneyUnit')}`
   const day = (on: string) => formatDay(on, lang, 'short')
@@ -179,7 +179,7 @@ export const formatLedgerTotals = (ledger: LedgerTable, t: Translate): string =>
   t('ledger.sum', {
     count: ledger.rowCount ?? 0,
     total: ledger.total ?? 0,
-    column: ledgerFieldLabel(ledger, totalField(parseLedgerFields(ledger)), t),
+    column: ledgerFieldLabel(ledger, getLedgerReconciliationField(parseLedgerFields(ledger)), t),
   })
 
 export function ledgersPage(

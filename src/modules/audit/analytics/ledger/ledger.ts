@@ -46,7 +46,8 @@ export const parseLedgerFields = ({fields}: {fields: string | null}): LedgerFiel
  * Returns the field summed for reconciliation. A ledger with debits uses them, because debits and credits would cancel
  * out.
  */
-export const totalField = (fields: readonly LedgerField[]) => (fields.includes('debit') ? 'debit' : 'amount')
+export const getLedgerReconciliationField = (fields: readonly LedgerField[]) =>
+  fields.includes('debit') ? 'debit' : 'amount'
 
 /** Returns the message key that explains why a ledger cannot be tested or sampled, or null if it can. */
 export function getLedgerUntestableReason({state}: {state: string}): string | null {

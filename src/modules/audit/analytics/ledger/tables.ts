@@ -15,7 +15,7 @@ declare module '#core' {
  * An imported ledger, which has the same `id` as its file. The status is `reading` while a job parses the file or
  * questions are unanswered, `read` once the rows can be viewed, `confirmed` once the ledger is reconciled, immutable
  * and testable, and `withdrawn` (read-only) if it was confirmed by mistake. `fields` (those in the file) and `sheets`
- * are JSON lists. `total` is the sum of `totalField`. Money is in satang.
+ * are JSON lists. `total` is the sum of `getLedgerReconciliationField`. Money is in satang.
  */
 export type LedgerTable = AuditRecordedColumns & {
   id: string

@@ -32,7 +32,7 @@ import {
   maxSampleSize,
   sampleSize,
   samplingMeasures,
-  upperErrorRates,
+  upperErrorLimitByDistribution,
 } from './statistics.ts'
 
 type Calculator<F extends Fields> = {
@@ -133,13 +133,18 @@ function calculateUpperLimit({
   if (method === 'monetary') {
     const upper = Math.min(
       1,
-      calculateStringerBound(confidence, n, taints, upperErrorRates[distribution ?? 'binomial']),
+      calculateStringerBound(confidence, n, taints, upperErrorLimitByDistribution[distribution ?? 'binomial']),
     )
     return {projected: sumCounts(taints.filter((taint) => taint > 0)) / n, upper, items: null, basis: 'stringer'}
   }
   const k = deviations ?? 0
   if (!population)
-    return {projected: k / n, upper: upperErrorRates.binomial(confidence, n, k), items: null, basis: 'binomial'}
+    return {
+      projected: k / n,
+      upper: upperErrorLimitByDistribution.binomial(confidence, n, k),
+      items: null,
+      basis: 'binomial',
+    }
   const items = calculateUpperErrorCount(confidence, n, k, population)
   return {projected: k / n, upper: items / population, items, basis: 'hypergeometric'}
 }

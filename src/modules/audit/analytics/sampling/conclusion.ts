@@ -57,7 +57,7 @@ export function describeSampleChecks(examination: SampleExamination, t: Translat
 }
 
 /** Returns the placeholder values for messages about a sample's evaluation. */
-export const evaluationMessageValues = (
+export const buildSampleEvaluationMessageValues = (
   {sample, sheet}: SampleExamination,
   {total, found, projected, upper}: SampleEvaluation,
 ) => ({
@@ -80,7 +80,7 @@ export function describeSampleConclusion(
 ): string[] {
   const {sample, sheet} = examination
   const {unit, basis, found, upper, understated, verdict} = evaluation
-  const values = evaluationMessageValues(examination, evaluation)
+  const values = buildSampleEvaluationMessageValues(examination, evaluation)
   const sentence = (name: string) => t(`sampling.text.${unit}.${name}`, values)
   const isCensus = basis === 'census'
   const failed = sample.items.filter((item) => hasFailedCheck(sheet, item)).length

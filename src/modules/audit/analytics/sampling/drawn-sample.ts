@@ -3,7 +3,7 @@ import type {Ability, Reader, Translate} from '#core'
 import {formatSampleSummary} from '../../fieldwork/paper/paper-signature.page.ts'
 import {parseStoredSample, type Sample} from '../../fieldwork/paper/sample.ts'
 import type {WorkingPaperTable} from '../../fieldwork/paper/tables.ts'
-import {parseAttachedResults} from '../../fieldwork/paper/working-paper.ts'
+import {parseAttachedLedgerResults} from '../../fieldwork/paper/working-paper.ts'
 import {isSample, type SampleKind} from '../analysis/analysis.ts'
 import {getLedgerShape} from '../analysis/book.store.ts'
 import {getLedgerAmountField} from '../analysis/book.ts'
@@ -25,7 +25,7 @@ import {type DrawnSample, workingPaperSampleKey} from './tick-sheet.ts'
 export async function loadWorkingPaperSamples(db: Reader, ability: Ability, paper: WorkingPaperTable, locale: Locale) {
   const own = parseStoredSample(paper.sample)
   const samples = own ? [fromPaper(own, locale.t)] : []
-  const ids = parseAttachedResults(paper).map(({id}) => id)
+  const ids = parseAttachedLedgerResults(paper).map(({id}) => id)
   const results = await ledgerResultsByIds(db, ids)
   for (const result of results.sort((a, b) => ids.indexOf(a.id) - ids.indexOf(b.id))) {
     const {kind} = result

@@ -6,7 +6,7 @@ import {
   calculateSamplingPrecision,
   calculateStringerBound,
   calculateUpperErrorCount,
-  upperErrorRates,
+  upperErrorLimitByDistribution,
 } from './statistics.ts'
 import {
   calculateItemError,
@@ -95,7 +95,11 @@ export function projectItemFailures(
   // If the checks do not apply to some items, the size of the applicable population is only an estimate, so the
   // binomial limit is used.
   return n < items.length
-    ? ({...figures, basis: 'binomial', upper: total * upperErrorRates.binomial(confidence, n, found)} as const)
+    ? ({
+        ...figures,
+        basis: 'binomial',
+        upper: total * upperErrorLimitByDistribution.binomial(confidence, n, found),
+      } as const)
     : ({...figures, basis: 'hypergeometric', upper: calculateUpperErrorCount(confidence, n, found, count)} as const)
 }
 
@@ -114,10 +118,10 @@ function projectMonetaryError(examination: SampleExamination): Figures {
  * Selects the function for the upper error rate. A random sample's size is corrected for a finite population, so its
  * upper limit must be too.
  */
-const selectUpperRate = ({kind, strata: [all]}: DrawnSample): typeof upperErrorRates.binomial =>
+const selectUpperRate = ({kind, strata: [all]}: DrawnSample): typeof upperErrorLimitByDistribution.binomial =>
   kind === 'random' && all
     ? (confidence, n, k) => calculateUpperErrorCount(confidence, n, k, all.count) / all.count
-    : upperErrorRates.binomial
+    : upperErrorLimitByDistribution.binomial
 
 function project(
   examination: SampleExamination,

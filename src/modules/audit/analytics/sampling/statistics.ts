@@ -92,7 +92,7 @@ const monetarySize = (last: number, {confidence, tolerable, expected, expectedDe
  * Upper confidence limits, by distribution, for the error rate of a large population when `k` of `n` sampled items were
  * wrong.
  */
-export const upperErrorRates = {
+export const upperErrorLimitByDistribution = {
   binomial: (confidence: number, n: number, k: number) =>
     k >= n ? 1 : jstat().beta.inv(confidence / 100, k + 1, n - k),
   poisson: (confidence: number, n: number, k: number) => jstat().gamma.inv(confidence / 100, k + 1, 1) / n,
@@ -113,7 +113,7 @@ export function calculateStringerBound(
   confidence: number,
   n: number,
   taints: readonly number[],
-  rateOf = upperErrorRates.binomial,
+  rateOf = upperErrorLimitByDistribution.binomial,
 ) {
   const largestFirst = [1, ...taints.filter((taint) => taint > 0).sort((a, b) => b - a)]
   const rates = largestFirst.map((_, k) => rateOf(confidence, n, k))

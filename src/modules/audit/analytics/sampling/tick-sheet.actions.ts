@@ -9,7 +9,7 @@ import {lockWorkingPaperForEditing, updateWorkingPaperAsDraft} from '../../field
 import {workingPaperFields} from '../../fieldwork/paper/working-paper.fields.ts'
 import {workingPapers} from '../../fieldwork/paper/working-paper.store.ts'
 import {findings} from '../../follow-up/finding/finding.store.ts'
-import {draftFindingCitingPapers} from '../analysis/attached-results.actions.ts'
+import {draftFindingFromWorkingPapers} from '../analysis/attached-results.actions.ts'
 import {ledgers} from '../ledger/ledger.store.ts'
 import {getLedgerUntestableReason} from '../ledger/ledger.ts'
 import {
@@ -69,7 +69,7 @@ type SampleInPaper = {paper: {tickSheets: string | null}; samples: readonly Draw
  * the working paper's latest sheet for the same ledger is used, so that rows drawn in both samples need not be examined
  * again.
  */
-export const findStartingTickSheet = ({paper, samples, sample}: SampleInPaper) =>
+export const findTickSheetForPrefill = ({paper, samples, sample}: SampleInPaper) =>
   findTickSheet(paper, sample.key) ??
   parseTickSheets(paper).findLast(({key}) =>
     samples.some((each) => each.key === key && each.ledgerId === sample.ledgerId),
@@ -83,7 +83,7 @@ export async function setUpTickSheet(
 ) {
   const locked = await lockSample(tx, ref, version)
   const {paper, sample, sheet: before} = locked
-  const source = findStartingTickSheet(locked)
+  const source = findTickSheetForPrefill(locked)
   const ticks: TickSheet['ticks'] = {}
   for (const {number} of sample.items) {
     const tick = source?.ticks[number]
@@ -269,7 +269,7 @@ export async function draftFindingFromTickSheet(tx: Tx, ref: SheetRef): Promise<
   const opening = t('sampling.text.findingOpening', {n: sample.items.length, reference: paper.reference})
   const title = t('sampling.text.findingTitle', {title: paper.title}).slice(0, 240)
   const texts = {title, conditionFound: `${opening} ${exceptionLines({sample, sheet}).join('\n')}`, effect: conclusion}
-  const id = await draftFindingCitingPapers(tx, engagement, texts, [paper.id])
+  const id = await draftFindingFromWorkingPapers(tx, engagement, texts, [paper.id])
   const stored = replaceTickSheet(paper, sheet.key, {...sheet, finding: {id, sha256}})
   await workingPapers.change(tx, paper, stored, 'finding-drafted', {after: {linkedTo: title}})
   return id

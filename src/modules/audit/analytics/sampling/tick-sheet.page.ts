@@ -10,10 +10,10 @@ import {tickSheetPath, workingPaperPath} from '../../fieldwork/paper/working-pap
 import {acceptsDraftFindings, findingPath} from '../../follow-up/finding/finding.ts'
 import type {Locale} from '../analysis/hits.page.ts'
 import {
+  buildSampleEvaluationMessageValues,
   describeSampleChecks,
   describeSampleConclusion,
   describeSamplingMethod,
-  evaluationMessageValues,
   formatExaminationProgress,
   formatSampleItem,
   listSampleItemDetails,
@@ -69,7 +69,7 @@ function itemRow(examination: SampleExamination, item: TickSheetItem, t: Transla
 }
 
 function buildEvaluationTiles(examination: SampleExamination, evaluation: SampleEvaluation, t: Translate) {
-  const figures = evaluationMessageValues(examination, evaluation)
+  const figures = buildSampleEvaluationMessageValues(examination, evaluation)
   return (['projected', 'upper', 'tolerable'] as const)
     .filter((name) => name !== 'upper' || evaluation.upper !== null)
     .map((name) => ({

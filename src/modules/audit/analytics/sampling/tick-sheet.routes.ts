@@ -24,7 +24,7 @@ import {defaultSamplingPlan} from './plan.fields.ts'
 import {
   concludeTickSheet,
   draftFindingFromTickSheet,
-  findStartingTickSheet,
+  findTickSheetForPrefill,
   loadTickSheetFinding,
   lockTickSheet,
   removeTickSheet,
@@ -76,7 +76,7 @@ export function tickSheetRoutes(router: Routes, deps: Deps): void {
     }),
     values(read) {
       const {kind, plan = defaultSamplingPlan} = read.sample
-      const {checks = [], measure = kind === 'random' ? 'attribute' : 'monetary'} = findStartingTickSheet(read) ?? {}
+      const {checks = [], measure = kind === 'random' ? 'attribute' : 'monetary'} = findTickSheetForPrefill(read) ?? {}
       return {...plan, ...read.sheet, measure, checks: checks.join('\n')}
     },
     check: (input, {sample, sheet}) => validateTickSheetSetup(input, sample, sheet),

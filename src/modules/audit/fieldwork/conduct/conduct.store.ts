@@ -5,7 +5,7 @@ import {awaitAll, type Database, type Reader} from '#core'
 import {pluckIds} from '#lib'
 import {type Day, fiscalYearOf, fullName} from '#thai'
 import {latestResponseSubquery} from '../../follow-up/finding/answer/answer.store.ts'
-import {followUpNotWithdrawn} from '../../follow-up/finding/follow-up/follow-up.store.ts'
+import {followUpNotWithdrawnCondition} from '../../follow-up/finding/follow-up/follow-up.store.ts'
 import {listOpenAuditUnits, loadAuditorBatchAsOf, loadAuditorRecords} from '../../planning/auditor/auditor.store.ts'
 import {
   isReportedOnPaper,
@@ -271,7 +271,7 @@ const listFollowUpsSince = (db: Reader, unitId: string, since: Day) =>
     .selectFrom('followUp')
     .innerJoin('finding', 'finding.id', 'followUp.findingId')
     .select(['followUp.findingId', 'followUp.kind', 'followUp.onDay', 'followUp.newDueOn', 'followUp.wasDueOn'])
-    .where(followUpNotWithdrawn)
+    .where(followUpNotWithdrawnCondition)
     .where(openSince(unitId, since))
     .where('finding.state', 'in', ['issued', 'responded', 'in-progress', 'closed'])
     .where('followUp.kind', 'not in', [

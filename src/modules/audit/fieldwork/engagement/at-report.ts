@@ -2,7 +2,7 @@
 // changes do not affect them.
 
 import {z} from 'zod'
-import {frozenJsonReader} from '#lib'
+import {createImmutableJsonReader} from '#lib'
 import type {Day} from '#thai'
 import {countAuditorsInCoolingOff, countUndisclosedImpairments, type Impairment} from '../team/impairment.ts'
 import type {EngagementTable, WorkingPaperTable} from './tables.ts'
@@ -22,7 +22,7 @@ export type ReportComplianceSnapshot = z.infer<typeof atReportSchema>
  * Parses the JSON snapshot of compliance data that was saved when an engagement's report was submitted. All fields are
  * optional, because only some are known for a report that was issued on paper and entered later.
  */
-export const parseReportComplianceSnapshot = frozenJsonReader(
+export const parseReportComplianceSnapshot = createImmutableJsonReader(
   'facts at report',
   atReportSchema.partial().extend({onPaper: z.boolean().optional()}),
 )

@@ -2,7 +2,7 @@
 import {type Action, type Caller, can, type Deps, type Reader} from '#core'
 import {forbidden, orNotFound} from '#lib'
 import {isTeamMember} from '../team/team.store.ts'
-import {visibleEngagement} from './engagement.store.ts'
+import {findVisibleEngagement} from './engagement.store.ts'
 
 /**
  * Builds the subject fields of an audit event, so that a change to one of an engagement's documents appears in the
@@ -25,7 +25,7 @@ export async function requireEngagementAuthor(
   id: string,
   action: Action<'Engagement'>,
 ) {
-  const engagement = orNotFound(await visibleEngagement(db, ability, id))
+  const engagement = orNotFound(await findVisibleEngagement(db, ability, id))
   if (!can(ability, action, 'Engagement', engagement)) throw forbidden()
   const leads = can(ability, 'lead', 'Engagement', engagement)
   if (!leads && !(await isTeamMember(db, id, actor.officialId, clock.today()))) throw forbidden()

@@ -71,7 +71,10 @@ export async function completedEngagements(
 }
 
 /** Loads summaries of the given engagements, keyed by id, whether or not they are completed. */
-export async function engagementsById(db: Reader, ids: readonly string[]): Promise<Map<string, CompletedEngagement>> {
+export async function loadEngagementSummariesById(
+  db: Reader,
+  ids: readonly string[],
+): Promise<Map<string, CompletedEngagement>> {
   if (ids.length === 0) return new Map()
   const rows = await withAgencies(db).where('engagement.id', 'in', ids).execute()
   return new Map(rows.map((row) => [row.id, toCompletedEngagement(row)]))

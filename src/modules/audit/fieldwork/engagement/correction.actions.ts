@@ -16,7 +16,7 @@ import {recordProgrammeSigner} from '../../from-paper/signer.actions.ts'
 import {insertSignOff} from '../paper/sign-off.store.ts'
 import {findAutomaticDistributionEntry} from '../report/distribution.ts'
 import {draftReportLetter} from '../report/draft-letter.page.ts'
-import {distributions, listDistributions} from '../report/report.store.ts'
+import {auditDocumentDistributions, listDistributions} from '../report/report.store.ts'
 import {engagementMembers, listTeamMemberships} from '../team/team.store.ts'
 import {dateColumnByState} from './correction.ts'
 import {recordEngagementStep} from './engagement.actions.ts'
@@ -24,7 +24,7 @@ import type {EngagementCorrectionInput} from './engagement.fields.ts'
 import {engagementCorrectionFields} from './engagement.fields.ts'
 import {engagements} from './engagement.store.ts'
 import {auditNoticeLetter} from './notice.page.ts'
-import {readEngagementFile} from './read-engagement.ts'
+import {readEngagementWithRelatedRecords} from './read-engagement.ts'
 import {compareNotifiedDates} from './reschedule-letter.paper.ts'
 import type {EngagementState, EngagementTable} from './tables.ts'
 
@@ -33,7 +33,7 @@ import type {EngagementState, EngagementTable} from './tables.ts'
  * distribution rows that store some of the values.
  */
 export async function loadEngagementCorrectionValues(db: Reader, row: EngagementTable, today: Day) {
-  const {signOffs} = await readEngagementFile(db, row, today)
+  const {signOffs} = await readEngagementWithRelatedRecords(db, row, today)
   const approval = signOffs.findLast(({way, signedOn}) => way === 'paper' && signedOn === row.programmeApprovedOn)
   const sent = await listDistributions(db, row.id)
   const marks = await listPaperEntries(db, {subject: 'Engagement', id: row.id})
@@ -144,7 +144,7 @@ export const engagementCorrection = engagements.correction({
       const entry = findAutomaticDistributionEntry(sent, paper)
       if (!entry || !letter || !sentOn) continue
       const isChanged = hasChangedFields(entry, {letter, sentOn})
-      if (isChanged) await distributions.update(tx, entry, {letter, sentOn})
+      if (isChanged) await auditDocumentDistributions.update(tx, entry, {letter, sentOn})
       if (template && (isChanged || changes.title || changes.responseDueOn))
         await archiveIssuedDocument(tx, deps, template, row.id, {on: tx.today, reason, isSamePaper: true})
     }

@@ -37,7 +37,7 @@ export const earlierEngagementQuery = (db: Reader, engagement: EngagementTable, 
  * Builds an SQL condition for engagements on the same subject. They are planned for or linked to the same auditable
  * area (copied from another year or entered again), or have the same title and agency.
  */
-export function hasSameSubject(db: Reader, {unitId, planItemId, agencyId, title}: EngagementTable) {
+export function buildSameAuditSubjectCondition(db: Reader, {unitId, planItemId, agencyId, title}: EngagementTable) {
   const auditableAreas = db
     .selectFrom('planItem')
     .innerJoin('auditable as own', 'own.id', 'planItem.auditableId')
@@ -57,13 +57,15 @@ export function hasSameSubject(db: Reader, {unitId, planItemId, agencyId, title}
 }
 
 export const findEarlierAuditOfSubject = (db: Reader, engagement: EngagementTable, having: CopyableTable) =>
-  earlierEngagementQuery(db, engagement, having).where(hasSameSubject(db, engagement)).executeTakeFirst()
+  earlierEngagementQuery(db, engagement, having)
+    .where(buildSameAuditSubjectCondition(db, engagement))
+    .executeTakeFirst()
 
 /** The reported audits of the same subject that the reader may read, the latest first. */
 export const auditsOfSameSubject = (db: Reader, ability: Ability, engagement: EngagementTable) =>
   earlierThan(db, engagement)
     .selectAll('engagement')
-    .where(hasSameSubject(db, engagement))
+    .where(buildSameAuditSubjectCondition(db, engagement))
     .where('engagement.kind', '<>', 'consulting')
     .where('engagement.reportSubmittedOn', 'is not', null)
     .where('engagement.destroyedOn', 'is', null)

@@ -2,7 +2,7 @@
 // those for the impairments of each team whose report is not yet submitted.
 
 import {type Expression, type ExpressionBuilder, type SqlBool, sql} from 'kysely'
-import {type Database, type Reader, type RecordBatch, type RecordedEvent, readInBatches} from '#core'
+import {type Database, type Reader, type RecordBatchSelector, type RecordedEvent, readInBatches} from '#core'
 import {pluckIds} from '#lib'
 import {isAfterLastServiceDay} from '#modules/personnel'
 import {addDays, type Day} from '#thai'
@@ -32,7 +32,11 @@ type AsOf = {day: Day; past: boolean}
  * Loads the compliance facts of a batch of engagements as of a date. For a past date (`at.past`), the facts are
  * reconstructed as far as the records allow.
  */
-export async function loadEngagementFacts(db: Reader, which: RecordBatch, at: AsOf): Promise<EngagementFacts[]> {
+export async function loadEngagementFacts(
+  db: Reader,
+  which: RecordBatchSelector,
+  at: AsOf,
+): Promise<EngagementFacts[]> {
   const rows = await engagementsToJudge(db, which, at)
   if (rows.length === 0) return []
   const inPlan = await loadApprovedPlanCheck(db, rows)
@@ -65,7 +69,7 @@ export async function loadEngagementFacts(db: Reader, which: RecordBatch, at: As
 const cancellationBy = ({cancelledOn}: EngagementRow, day: Day) =>
   cancelledOn && cancelledOn <= day ? cancelledOn : null
 
-async function engagementsToJudge(db: Reader, which: RecordBatch, at: AsOf): Promise<EngagementRow[]> {
+async function engagementsToJudge(db: Reader, which: RecordBatchSelector, at: AsOf): Promise<EngagementRow[]> {
   const engagements = db
     .selectFrom('engagement')
     .innerJoin('unit', 'unit.id', 'engagement.agencyId')

@@ -1,7 +1,7 @@
 // The columns by which the engagements of a year can be sorted and counted.
 import type {Reader} from '#core'
 import type {ListSource} from '#services/lists'
-import type {PageReader} from '#web'
+import type {PageViewerContext} from '#web'
 import {agenciesById} from '../../agencies.ts'
 import {engagementBadge} from './engagement.page.ts'
 import {
@@ -16,7 +16,7 @@ type Row = ListedEngagement & {carriedFrom?: number}
 
 export async function buildEngagementListSource(
   db: Reader,
-  {ability, t}: PageReader,
+  {ability, t}: PageViewerContext,
   unitIds: readonly string[],
   filter: EngagementFilter,
 ): Promise<ListSource<Row>> {

@@ -7,7 +7,7 @@ import {
   cachedConcatenatedQuery,
   forceIndexHint,
   isDatabaseServer,
-  listPermissionBranches,
+  listPermissionRowFilters,
   type Reader,
   rawQuery,
   runConcatenatedQuery,
@@ -77,7 +77,7 @@ const getAccessCondition = (db: Reader, ability: Ability, units: readonly string
  * @throws Error if the user's permissions depend on anything but unit ids and engagement ids
  */
 function buildAccessCondition(db: Reader, ability: Ability, units: readonly string[]): AccessCondition {
-  const found = listPermissionBranches(ability, 'read', 'Engagement')
+  const found = listPermissionRowFilters(ability, 'read', 'Engagement')
   const other = found?.find(({field}) => field !== 'unitId' && field !== 'id')
   if (!found || other) throw new Error(`Engagement cannot be listed by ${other?.field ?? 'rules of another form'}`)
   const ids = found.flatMap(({field, values}) => (field === 'id' ? values : []))

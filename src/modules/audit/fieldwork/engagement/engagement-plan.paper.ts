@@ -20,7 +20,7 @@ import {findProgrammeApproval} from '../programme/programme.ts'
 import type {EngagementWithDetails} from '../programme/programme-loaders.ts'
 import {findProgrammeSubmission, programmeSignOffs} from '../programme/programme-review.ts'
 import {engagementPath} from './engagement.ts'
-import {compareLeadFirst, type EngagementFile, listMembershipsBegunBy} from './read-engagement.ts'
+import {compareLeadFirst, type EngagementWithRelatedRecords, listMembershipsBegunBy} from './read-engagement.ts'
 import type {AuditProcedureTable, SignOffTable} from './tables.ts'
 
 const t = translator('th')
@@ -47,7 +47,7 @@ export type AuditPrintSheet = {
  * Whether the engagement plan, work programme and matrix still await approval. Consulting engagements and audits
  * recorded from paper proceed without sign-offs.
  */
-export function isEngagementPlanDraft(file: EngagementFile): boolean {
+export function isEngagementPlanDraft(file: EngagementWithRelatedRecords): boolean {
   if (programmeSignOffs(file).length > 0) return !findProgrammeApproval(file)
   return !file.engagement.programmeApprovedOn && !file.engagement.startedOn
 }
@@ -99,7 +99,7 @@ export async function buildEngagementPlanPrintout(deps: Deps, read: EngagementWi
 
 const matrixName = 'ตารางความเสี่ยงและการควบคุม'
 
-function risksBlocks({engagement: {risks}, matrix}: EngagementFile): DocumentBlock[] {
+function risksBlocks({engagement: {risks}, matrix}: EngagementWithRelatedRecords): DocumentBlock[] {
   if (matrix.length === 0) return [text(risks)]
   return [...(risks === null ? [] : [text(risks)]), text(`รายละเอียดตาม${matrixName}แนบท้าย จำนวน ${matrix.length} ข้อ`)]
 }
@@ -108,7 +108,7 @@ function risksBlocks({engagement: {risks}, matrix}: EngagementFile): DocumentBlo
  * Builds the annex with the risk and control matrix. Test results are left out, because the signatures do not cover
  * them.
  */
-const buildMatrixAnnex = (documentName: string, file: EngagementFile): AuditPrintSheet['annex'] =>
+const buildMatrixAnnex = (documentName: string, file: EngagementWithRelatedRecords): AuditPrintSheet['annex'] =>
   file.matrix.length === 0
     ? null
     : {title: `${matrixName} แนบท้าย${documentName}`, blocks: toBlockViews(buildMatrixPrintBlocks(file, null))}
@@ -150,7 +150,7 @@ async function withNamesAtApproval(deps: Deps, {engagement, file}: EngagementWit
 const numbered = (some: readonly string[]): DocumentBlock[] =>
   some.length === 0 ? [text(null)] : some.map((each, at) => text(`${at + 1}. ${each}`))
 
-const buildFactsBlock = (agency: string, {engagement}: EngagementFile): DocumentBlock => ({
+const buildFactsBlock = (agency: string, {engagement}: EngagementWithRelatedRecords): DocumentBlock => ({
   kind: 'facts',
   rows: [
     {label: 'หน่วยรับตรวจ', value: agency},
@@ -164,7 +164,10 @@ const buildFactsBlock = (agency: string, {engagement}: EngagementFile): Document
  * Builds the table of the engagement team. Former members are listed with the days they were scheduled for. Members who
  * joined after the report are omitted, because they did none of the work.
  */
-function teamBlocks({engagement: {startedOn, reportSubmittedOn}, small}: EngagementFile): DocumentBlock[] {
+function teamBlocks({
+  engagement: {startedOn, reportSubmittedOn},
+  small,
+}: EngagementWithRelatedRecords): DocumentBlock[] {
   const places = listMembershipsBegunBy(small, reportSubmittedOn)
   const people = [...new Map(places.map((place) => [place.who, place])).values()]
     .filter(
@@ -195,7 +198,7 @@ function teamBlocks({engagement: {startedOn, reportSubmittedOn}, small}: Engagem
   ]
 }
 
-function programmeBlocks({engagement, procedures, small, papers}: EngagementFile): DocumentBlock[] {
+function programmeBlocks({engagement, procedures, small, papers}: EngagementWithRelatedRecords): DocumentBlock[] {
   if (procedures.length === 0) return [text('ยังไม่ได้กำหนดวิธีการตรวจสอบ')]
   /**
    * Returns the name of a procedure's assignee. A departing auditor is named only if the procedure has been started or
@@ -246,7 +249,7 @@ function programmeBlocks({engagement, procedures, small, papers}: EngagementFile
  * Builds the signature blocks. Each shows a signature only if it is valid for the printed text, and otherwise a blank
  * line to sign on.
  */
-const buildSignatureBlocks = (file: EngagementFile): Signer[] => [
+const buildSignatureBlocks = (file: EngagementWithRelatedRecords): Signer[] => [
   signer('ผู้จัดทำ', findProgrammeSubmission(file)),
   signer('ผู้สอบทานและอนุมัติ', findProgrammeApproval(file)),
 ]

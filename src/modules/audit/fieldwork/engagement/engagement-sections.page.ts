@@ -1,21 +1,24 @@
 // The section links on an engagement's page: one line for each part of the work, with its status.
 
 import {can} from '#core'
-import type {PageReader} from '#web'
+import type {PageViewerContext} from '#web'
 import {listControlGaps, matrixControlStatus} from '../matrix/matrix.ts'
 import {findProgrammeApproval} from '../programme/programme.ts'
 import {canInspectFindings} from '../team/finding-access.ts'
 import {isReportedOnPaper} from './at-report.ts'
 import {engagementPath, hasReachedState, isConsulting} from './engagement.ts'
 import {isFindingIncomplete, isFindingOpenOrDraft} from './gates.ts'
-import {type EngagementFile, listTeamOnDate} from './read-engagement.ts'
+import {type EngagementWithRelatedRecords, listTeamOnDate} from './read-engagement.ts'
 
 type SectionLink = {label: string; note: string; href: string; tone: 'neutral' | 'good' | 'attention'}
 
 /** Builds one section link. `key` is the last part of both its message key and its URL. */
 type LinkBuilder = (key: string, note: string, tone?: SectionLink['tone']) => SectionLink
 
-export function buildEngagementSectionLinks(file: EngagementFile, reader: PageReader): SectionLink[] {
+export function buildEngagementSectionLinks(
+  file: EngagementWithRelatedRecords,
+  reader: PageViewerContext,
+): SectionLink[] {
   const {engagement} = file
   const {ability, t} = reader
   const rowOf: LinkBuilder = (key, note, tone = 'neutral') => ({
@@ -45,7 +48,11 @@ export function buildEngagementSectionLinks(file: EngagementFile, reader: PageRe
   ]
 }
 
-function teamLink({small, impairments}: EngagementFile, {today, t}: PageReader, rowOf: LinkBuilder): SectionLink {
+function teamLink(
+  {small, impairments}: EngagementWithRelatedRecords,
+  {today, t}: PageViewerContext,
+  rowOf: LinkBuilder,
+): SectionLink {
   const team = listTeamOnDate(small, today)
   const barred = impairments.filter(({bars}) => bars).length
   if (barred > 0) return rowOf('team', t('engagement.room.teamImpaired', {count: barred}), 'attention')
@@ -53,7 +60,11 @@ function teamLink({small, impairments}: EngagementFile, {today, t}: PageReader, 
   return rowOf('team', team.map(({whoName}) => whoName ?? '').join(', '), 'good')
 }
 
-function matrixLink({engagement, matrix}: EngagementFile, {t}: PageReader, rowOf: LinkBuilder): SectionLink {
+function matrixLink(
+  {engagement, matrix}: EngagementWithRelatedRecords,
+  {t}: PageViewerContext,
+  rowOf: LinkBuilder,
+): SectionLink {
   const count = matrix.length
   if (count === 0) return rowOf('matrix', t('matrix.room.none'))
   if (!hasReachedState(engagement, 'fieldwork')) return rowOf('matrix', t('matrix.room.planned', {count}))
@@ -62,14 +73,14 @@ function matrixLink({engagement, matrix}: EngagementFile, {t}: PageReader, rowOf
   return rowOf('matrix', t('matrix.room.tested', {count, gaps, open}), open === 0 ? 'good' : 'neutral')
 }
 
-const programmeLink = (file: EngagementFile, {t}: PageReader, rowOf: LinkBuilder): SectionLink =>
+const programmeLink = (file: EngagementWithRelatedRecords, {t}: PageViewerContext, rowOf: LinkBuilder): SectionLink =>
   rowOf(
     'programme',
     t('engagement.room.programmeNote', {count: file.procedures.length}),
     findProgrammeApproval(file) ? 'good' : 'neutral',
   )
 
-function papersLink({papers}: EngagementFile, {t}: PageReader, rowOf: LinkBuilder): SectionLink {
+function papersLink({papers}: EngagementWithRelatedRecords, {t}: PageViewerContext, rowOf: LinkBuilder): SectionLink {
   const count = papers.length
   const reviewed = papers.filter(({state}) => state === 'reviewed').length
   const notes = papers.reduce((sum, {openNotes}) => sum + openNotes, 0)
@@ -78,7 +89,11 @@ function papersLink({papers}: EngagementFile, {t}: PageReader, rowOf: LinkBuilde
   return rowOf('papers', t(`engagement.room.${key}`, {count, reviewed, notes}), done ? 'good' : 'neutral')
 }
 
-function findingsLink({engagement, findings}: EngagementFile, {t}: PageReader, rowOf: LinkBuilder): SectionLink {
+function findingsLink(
+  {engagement, findings}: EngagementWithRelatedRecords,
+  {t}: PageViewerContext,
+  rowOf: LinkBuilder,
+): SectionLink {
   if (isReportedOnPaper(engagement)) return rowOf('findings', t('auditPaper.inScan'))
   const count = findings.filter(({state}) => state !== 'withdrawn').length
   const incomplete = findings.filter(isFindingIncomplete).length
@@ -87,13 +102,21 @@ function findingsLink({engagement, findings}: EngagementFile, {t}: PageReader, r
     : rowOf('findings', t('engagement.room.findingsNote', {count, open: findings.filter(isFindingOpenOrDraft).length}))
 }
 
-function reportLink({engagement, small}: EngagementFile, {t}: PageReader, rowOf: LinkBuilder): SectionLink {
+function reportLink(
+  {engagement, small}: EngagementWithRelatedRecords,
+  {t}: PageViewerContext,
+  rowOf: LinkBuilder,
+): SectionLink {
   if (isReportedOnPaper(engagement)) return rowOf('report', t('auditPaper.act.noted'), 'good')
   const latest = small.report.at(-1)
   return rowOf('report', latest ? t(`report.state.${latest.words ?? 'draft'}`) : t('engagement.room.reportNone'))
 }
 
-function requestsLink({small}: EngagementFile, {today, t}: PageReader, rowOf: LinkBuilder): SectionLink {
+function requestsLink(
+  {small}: EngagementWithRelatedRecords,
+  {today, t}: PageViewerContext,
+  rowOf: LinkBuilder,
+): SectionLink {
   const waiting = small.request.filter(({toDay, more}) => toDay === null && more === null)
   const late = waiting.filter(({fromDay}) => (fromDay ?? '') < today).length
   return late > 0
@@ -101,7 +124,11 @@ function requestsLink({small}: EngagementFile, {today, t}: PageReader, rowOf: Li
     : rowOf('requests', t('engagement.room.requestsNote', {count: small.request.length, waiting: waiting.length}))
 }
 
-function countedLinks({engagement, small}: EngagementFile, {t}: PageReader, rowOf: LinkBuilder): SectionLink[] {
+function countedLinks(
+  {engagement, small}: EngagementWithRelatedRecords,
+  {t}: PageViewerContext,
+  rowOf: LinkBuilder,
+): SectionLink[] {
   const hours = small.hours.reduce((sum, {amount}) => sum + (amount ?? 0), 0) / 60
   return [
     rowOf('meetings', t('engagement.room.meetingsNote', {count: small.meeting.length})),

@@ -1,5 +1,5 @@
 // The tabs of an engagement. Three are panels of its own page; the others are pages, which show the same bar.
-import type {PageReader} from '#web'
+import type {PageViewerContext} from '#web'
 import {canInspectFindings} from '../team/finding-access.ts'
 import {engagementPath, isConsulting} from './engagement.ts'
 import type {EngagementTable} from './tables.ts'
@@ -15,7 +15,7 @@ const panels = new Set<Tab>(['overview', 'plan', 'history'])
  */
 export function engagementTabs(
   engagement: Pick<EngagementTable, 'id' | 'unitId' | 'kind'>,
-  {ability, t}: PageReader,
+  {ability, t}: PageViewerContext,
   current: Tab | null,
   counts: Partial<Record<Tab, number>> = {},
 ) {

@@ -19,11 +19,11 @@ import {
 import {buildEngagementSectionLinks} from './engagement-sections.page.ts'
 import {engagementTabs} from './engagement-tabs.page.ts'
 import {canRecordScannedReport, listEngagementBlockers} from './gates.ts'
-import type {EngagementFile} from './read-engagement.ts'
+import type {EngagementWithRelatedRecords} from './read-engagement.ts'
 import type {EngagementState, EngagementTable} from './tables.ts'
 
 /** Builds the menu entry for the next step that the chief audit executive can record from paper. */
-function fromPaperMenu(file: EngagementFile, t: Translate) {
+function fromPaperMenu(file: EngagementWithRelatedRecords, t: Translate) {
   const {engagement} = file
   const entry = (name: string, end: string) => [
     {label: t(`auditPaper.${name}.title`), href: `${engagementPath(engagement.id)}/${end}`, icon: 'pencil'},
@@ -77,7 +77,7 @@ const isFollowedUp = (row: EngagementTable) => ['follow-up', 'closed'].includes(
 
 type EngagementPageData = {
   engagement: EngagementRow & {planYear: number | null}
-  file: EngagementFile
+  file: EngagementWithRelatedRecords
   panels: Panel[]
   papers: ApprovalRequestSummary[]
   history: RecordTimeline
@@ -167,7 +167,12 @@ function buildNotices({engagement}: EngagementPageData, t: Translate) {
 }
 
 /** The states of the engagement, each with the day it was reached. */
-function buildProgressSteps(engagement: EngagementRow, {small}: EngagementFile, lang: Lang, t: Translate) {
+function buildProgressSteps(
+  engagement: EngagementRow,
+  {small}: EngagementWithRelatedRecords,
+  lang: Lang,
+  t: Translate,
+) {
   const path = engagementStateSequence(engagement)
   const reached = engagement.state === 'cancelled' ? -1 : path.indexOf(engagement.state)
   return path.map((state, at) => {
@@ -188,7 +193,7 @@ function buildProgressSteps(engagement: EngagementRow, {small}: EngagementFile, 
 /** Builds the panel that shows the engagement's next step and what still blocks it. */
 function buildNextStepPanel(
   engagement: EngagementRow,
-  file: EngagementFile,
+  file: EngagementWithRelatedRecords,
   may: (to: EngagementState) => boolean,
   today: string,
   t: Translate,
@@ -211,7 +216,7 @@ function buildNextStepPanel(
   }
 }
 
-function buildObjectiveRows({small}: EngagementFile, path: string, works: boolean, t: Translate) {
+function buildObjectiveRows({small}: EngagementWithRelatedRecords, path: string, works: boolean, t: Translate) {
   return [...small.objective]
     .sort((a, b) => (a.amount ?? 0) - (b.amount ?? 0))
     .map(({id, words: text, more}) => ({
@@ -243,7 +248,7 @@ const buildAdvicePanel = (engagement: EngagementRow, path: string, works: boolea
   reply: works ? `${path}/answer` : null,
 })
 
-function buildFactRows(engagement: EngagementRow, {small}: EngagementFile, lang: Lang, t: Translate) {
+function buildFactRows(engagement: EngagementRow, {small}: EngagementWithRelatedRecords, lang: Lang, t: Translate) {
   const dayFact = (key: string, day: string | null, note: string | null = null) =>
     day === null ? [] : [fact(t(`engagement.fact.${key}`), formatDay(day, lang, 'long'), {note})]
   const hours = small.hours.reduce((sum, {amount}) => sum + (amount ?? 0), 0) / 60

@@ -3,12 +3,12 @@ import {forbidden, notFound, orNotFound} from '#lib'
 import {loadTimeline} from '#services/history'
 import {applyListSortAndGrouping, listRoutes} from '#services/lists'
 import {
+  buildUnfinishedWorkLinks,
   type Ctx,
   field,
   formGroup,
   getPageReader,
   idParam,
-  linksToOpenWork,
   loadRecordPanels,
   parseQueryParams,
   type Routes,
@@ -47,7 +47,7 @@ import {
 } from './engagement-list.store.ts'
 import {engagementFilters, engagementsPage, engagementsPageSize, readEngagementFilter} from './engagements.page.ts'
 import {lastAuditPanels, suggestScopeFromLastAudit} from './last-audit.panel.ts'
-import {listEngagementApprovalRequests, readEngagementFile} from './read-engagement.ts'
+import {listEngagementApprovalRequests, readEngagementWithRelatedRecords} from './read-engagement.ts'
 import {isRescheduleLetterDue, rescheduleLetterPath} from './reschedule-letter.paper.ts'
 import {listUnfinishedEarlierAudits} from './still-open.ts'
 import type {EngagementObjectiveTable} from './tables.ts'
@@ -98,7 +98,7 @@ async function loadPage(ctx: Ctx, deps: Deps) {
   // without scrolling.
   const quickFilters = [
     {label: reader.t('engagement.unopened'), href: '#unopened', value: page.unopened.length},
-    ...linksToOpenWork(earlier),
+    ...buildUnfinishedWorkLinks(earlier),
   ].filter(({value}) => value > 0)
   return list.complete({...page, years: list.keptIn(page.years), earlier, quickFilters})
 }
@@ -252,7 +252,7 @@ async function showEngagement(ctx: Ctx, deps: Deps): Promise<void> {
     return showDestroyedEngagement(ctx, deps, engagement, engagement.destroyedOn, above)
   }
   const [file, panels, history] = await Promise.all([
-    readEngagementFile(deps.db, engagement, reader.today),
+    readEngagementWithRelatedRecords(deps.db, engagement, reader.today),
     loadRecordPanels(deps, caller, {subject: 'Engagement', id: engagement.id}, lang),
     // An audit has a long history, so the page shows the latest events and links to the rest.
     loadTimeline(deps, caller, 'Engagement', engagement.id, lang, 8),

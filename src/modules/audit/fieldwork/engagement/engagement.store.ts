@@ -1,7 +1,7 @@
 import {
   type Ability,
   cachedQuery,
-  canOnMatchingRows,
+  canAccessAllMatchingRows,
   entity,
   type Reader,
   visible,
@@ -105,7 +105,7 @@ export async function findEngagementIncludingDestroyed(db: Reader, ability: Abil
  * Loads an engagement that the user may read. Returns undefined for a destroyed engagement, so that none of its
  * subpages can be opened.
  */
-export async function visibleEngagement(db: Reader, ability: Ability, id: string) {
+export async function findVisibleEngagement(db: Reader, ability: Ability, id: string) {
   const row = await findEngagementIncludingDestroyed(db, ability, id)
   return row?.destroyedOn ? undefined : row
 }
@@ -139,7 +139,7 @@ export async function visibleEngagementHeader(
     .where('id', '=', id)
     .where('destroyedOn', 'is', null)
     .executeTakeFirst()
-  return row && canOnMatchingRows(ability, 'read', 'Engagement', {id, unitId: row.unitId}) ? row : undefined
+  return row && canAccessAllMatchingRows(ability, 'read', 'Engagement', {id, unitId: row.unitId}) ? row : undefined
 }
 
 /** Loads an engagement without a permission check, for generating documents. */
@@ -183,5 +183,5 @@ const starts = cachedQuery((db: Reader, {ids}: {ids: string[]}) =>
 )
 
 /** Loads the type and start date of the given engagements, without a permission check. */
-export const listEngagementStarts = async (db: Reader, ids: string[]): Promise<EngagementStart[]> =>
+export const listEngagementStartDates = async (db: Reader, ids: string[]): Promise<EngagementStart[]> =>
   ids.length === 0 ? [] : starts(db, {ids})

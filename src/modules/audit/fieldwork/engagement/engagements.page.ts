@@ -1,7 +1,7 @@
 import {type Ability, canSome, type Translate} from '#core'
 import {createObjectCache, idPattern, readJson} from '#lib'
 import {type Day, fiscalYearOf, formatDay, fullName} from '#thai'
-import type {PageReader} from '#web'
+import type {PageViewerContext} from '#web'
 import {buildPager, confirmButton, withQuery} from '#web'
 import type {Agency} from '../../agencies.ts'
 import {auditKinds} from '../../audit-kind.ts'
@@ -68,7 +68,7 @@ const cachedFrame = createObjectCache<Ability, Frame>(100)
 
 type Frame = ReturnType<typeof makeFrame>
 
-function getFrame(read: EngagementsPageData, reader: PageReader): Frame {
+function getFrame(read: EngagementsPageData, reader: PageViewerContext): Frame {
   const {filter, years, outside, leads, unopened} = read
   // A page filtered by auditor is not cached, because the auditor's name can change.
   if (filter.officialId !== undefined) return makeFrame(read, reader)
@@ -76,7 +76,7 @@ function getFrame(read: EngagementsPageData, reader: PageReader): Frame {
   return cachedFrame(reader.ability, key, () => makeFrame(read, reader))
 }
 
-function makeFrame(read: EngagementsPageData, {ability, today, t}: PageReader) {
+function makeFrame(read: EngagementsPageData, {ability, today, t}: PageViewerContext) {
   const {filter, unopened, leads} = read
   const fields = filterQueryFields(filter)
   const narrowed = fields.length > 1
@@ -102,7 +102,7 @@ function makeFrame(read: EngagementsPageData, {ability, today, t}: PageReader) {
 }
 
 /** The engagements of a year, and the items of its plan that have not begun. */
-export function engagementsPage(read: EngagementsPageData, reader: PageReader) {
+export function engagementsPage(read: EngagementsPageData, reader: PageViewerContext) {
   const {before, rows, unopened, leads} = read
   const {address, ...frame} = getFrame(read, reader)
   const shown = rows.length > engagementsPageSize ? rows.slice(0, engagementsPageSize) : rows
@@ -120,7 +120,7 @@ export function engagementsPage(read: EngagementsPageData, reader: PageReader) {
 function buildRows(
   rows: (ListedEngagement & {carriedFrom?: number})[],
   {agencies, filter}: EngagementsPageData,
-  {lang, t}: PageReader,
+  {lang, t}: PageViewerContext,
 ) {
   const {badges, kinds, steps} = rowLabels(t)
   return rows.map((row) => ({

@@ -9,17 +9,20 @@ import {reliesOnRetractedFinding} from '../matrix/matrix.ts'
 import {isMatrixApproved, isProgrammeApproved} from '../programme/programme.ts'
 import {isReportedOnPaper} from './at-report.ts'
 import {type EngagementBlocker, engagementPath, isConsulting} from './engagement.ts'
-import {type EngagementFile, listAuditorsNamedInNotice, listTeamOnDate} from './read-engagement.ts'
+import {type EngagementWithRelatedRecords, listAuditorsNamedInNotice, listTeamOnDate} from './read-engagement.ts'
 import type {EngagementState} from './tables.ts'
 
-type Gate = (file: EngagementFile, today: Day) => EngagementBlocker[]
+type Gate = (file: EngagementWithRelatedRecords, today: Day) => EngagementBlocker[]
 
 /**
  * Lists the unmet conditions that keep an engagement from entering a status, each with a link to resolve it. Empty if
  * the step is allowed.
  */
-export const listEngagementBlockers = (to: EngagementState, file: EngagementFile, today: Day): EngagementBlocker[] =>
-  (gates[to] ?? (() => []))(file, today)
+export const listEngagementBlockers = (
+  to: EngagementState,
+  file: EngagementWithRelatedRecords,
+  today: Day,
+): EngagementBlocker[] => (gates[to] ?? (() => []))(file, today)
 
 const gates: Partial<Record<EngagementState, Gate>> = {
   notified: (file, today) => [
@@ -115,22 +118,22 @@ const gates: Partial<Record<EngagementState, Gate>> = {
         ],
 }
 
-export const hasMeeting = ({small}: EngagementFile, kind: 'opening' | 'closing'): boolean =>
+export const hasMeeting = ({small}: EngagementWithRelatedRecords, kind: 'opening' | 'closing'): boolean =>
   small.meeting.some(({more}) => more === kind)
 
-export const isReportSent = ({engagement, small}: EngagementFile): boolean =>
+export const isReportSent = ({engagement, small}: EngagementWithRelatedRecords): boolean =>
   isReportedOnPaper(engagement) || small.distribution.some(({whoName}) => whoName === 'report')
 
 /**
  * Returns whether the final report may be entered as a scan, skipping the remaining workflow checks. This is allowed
  * only during fieldwork, for an audit with a sign-off that was given on paper and with no active findings in Mukda.
  */
-export const canRecordScannedReport = ({engagement, signOffs, findings}: EngagementFile): boolean =>
+export const canRecordScannedReport = ({engagement, signOffs, findings}: EngagementWithRelatedRecords): boolean =>
   engagement.state === 'fieldwork' &&
   signOffs.some(({way}) => way === 'paper') &&
   findings.every(({state}) => state === 'withdrawn')
 
-type Finding = EngagementFile['findings'][number]
+type Finding = EngagementWithRelatedRecords['findings'][number]
 
 export const isFindingOpenOrDraft = ({state}: Pick<Finding, 'state'>): boolean =>
   state === 'draft' || state === 'issued' || state === 'responded' || state === 'in-progress'
@@ -139,18 +142,27 @@ export const isFindingOpenOrDraft = ({state}: Pick<Finding, 'state'>): boolean =
 export const isFindingIncomplete = (finding: Finding): boolean =>
   finding.state === 'draft' && missingFindingParts(finding).length > 0
 
-const hasLead = (team: EngagementFile['small']['member']) => team.some(({more}) => more === 'lead')
+const hasLead = (team: EngagementWithRelatedRecords['small']['member']) => team.some(({more}) => more === 'lead')
 
-function teamGate(file: EngagementFile, today: Day): EngagementBlocker[] {
+function teamGate(file: EngagementWithRelatedRecords, today: Day): EngagementBlocker[] {
   const team = listTeamOnDate(file.small, today)
   const barred = file.impairments.filter(({bars}) => bars).length
   return [...blockUnless(hasLead(team), file, 'noLead', '/team'), ...blockIfAny(barred, file, 'impaired', '/team')]
 }
 
-const blockUnless = (holds: boolean, {engagement}: EngagementFile, key: string, place: string): EngagementBlocker[] =>
-  holds ? [] : [block({key: `engagement.block.${key}`}, engagement.id, place)]
+const blockUnless = (
+  holds: boolean,
+  {engagement}: EngagementWithRelatedRecords,
+  key: string,
+  place: string,
+): EngagementBlocker[] => (holds ? [] : [block({key: `engagement.block.${key}`}, engagement.id, place)])
 
-const blockIfAny = (count: number, {engagement}: EngagementFile, key: string, place: string): EngagementBlocker[] =>
+const blockIfAny = (
+  count: number,
+  {engagement}: EngagementWithRelatedRecords,
+  key: string,
+  place: string,
+): EngagementBlocker[] =>
   count === 0 ? [] : [block({key: `engagement.block.${key}`, values: {count}}, engagement.id, place)]
 
 const block = (message: Message, id: string, place: string): EngagementBlocker => ({

@@ -1,5 +1,5 @@
 import {type Ability, can, type Reader} from '#core'
-import type {PageReader, Panel} from '#web'
+import type {PageViewerContext, Panel} from '#web'
 import {listInspectableFindings} from '../../follow-up/finding/finding.store.ts'
 import {findingPath} from '../../follow-up/finding/finding.ts'
 import {isFindingInFollowUp} from '../../follow-up/finding/follow-up/follow-up.ts'
@@ -8,14 +8,18 @@ import {engagementReportPath} from '../report/report.ts'
 import {isReportedOnPaper} from './at-report.ts'
 import {auditsOfSameSubject} from './earlier.store.ts'
 import {engagementPath, isEngagementOver} from './engagement.ts'
-import type {EngagementFile} from './read-engagement.ts'
+import type {EngagementWithRelatedRecords} from './read-engagement.ts'
 import type {EngagementTable} from './tables.ts'
 
 /**
  * Builds the panel with the last report on the same subject and the open findings of all earlier audits of that
  * subject. The panel is shown until this engagement's report is submitted.
  */
-export async function lastAuditPanels(db: Reader, file: EngagementFile, {ability, t}: PageReader): Promise<Panel[]> {
+export async function lastAuditPanels(
+  db: Reader,
+  file: EngagementWithRelatedRecords,
+  {ability, t}: PageViewerContext,
+): Promise<Panel[]> {
   const {engagement, procedures} = file
   if (engagement.reportSubmittedOn !== null || isEngagementOver(engagement)) return []
   const earlier = await auditsOfSameSubject(db, ability, engagement)

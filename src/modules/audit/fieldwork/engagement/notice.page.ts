@@ -22,7 +22,11 @@ import {listSlotsTrimmedAtDeparture} from '../../planning/schedule/slot.store.ts
 import {buildEngagementEventSubject, requireEngagementAuthor} from './authorship.ts'
 import {type EngagementRow, engagementById} from './engagement.store.ts'
 import {engagementPath, formatAuditWorkPhrase} from './engagement.ts'
-import {type EngagementFile, listAuditorsNamedInNotice, readEngagementFile} from './read-engagement.ts'
+import {
+  type EngagementWithRelatedRecords,
+  listAuditorsNamedInNotice,
+  readEngagementWithRelatedRecords,
+} from './read-engagement.ts'
 import type {EngagementTable} from './tables.ts'
 
 /** Official letters are in Thai, whatever the reader's language. */
@@ -63,7 +67,12 @@ const section = (title: string, paragraphs: string[]) =>
   paragraphs.length === 0 ? [] : [headingBlock(title), ...paragraphs.map(textBlock)]
 
 /** Builds the parts of the notice that API clients also receive as separate fields. */
-const noticeParts = (engagement: EngagementRow, {small}: EngagementFile, day: Day, period: string | null) => ({
+const noticeParts = (
+  engagement: EngagementRow,
+  {small}: EngagementWithRelatedRecords,
+  day: Day,
+  period: string | null,
+) => ({
   period,
   objectives: small.objective.map(({words}, at) => `${at + 1}. ${words ?? ''}`),
   scope: engagement.scope,
@@ -120,7 +129,7 @@ export const auditNoticeLetter: DocumentTemplate = {
     if (!engagement || (!engagement.notifiedOn && engagement.state !== 'planned')) return null
     const {unitId, notifiedOn} = engagement
     const day = notifiedOn ?? deps.clock.today()
-    const file = await readEngagementFile(db, engagement, deps.clock.today())
+    const file = await readEngagementWithRelatedRecords(db, engagement, deps.clock.today())
     const names = await loadOfficeNames(deps, db, unitId)
     const parts = noticeParts(engagement, file, day, await formatAuditPeriod(db, {...engagement, notifiedOn: day}))
     const {document, wording} = noticeBody(engagement, names, parts)

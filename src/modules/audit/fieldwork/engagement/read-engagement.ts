@@ -25,7 +25,7 @@ import {
 } from './engagement-file.store.ts'
 import type {AuditProcedureTable, EngagementTable, SignOffTable} from './tables.ts'
 
-export type EngagementFile = {
+export type EngagementWithRelatedRecords = {
   engagement: EngagementTable
   /**
    * The rows of the engagement's small child tables, by kind. Memberships and schedule slots are cut off at the
@@ -58,11 +58,11 @@ const kinds: EngagementDetailKind[] = [
 ]
 
 /** Loads an engagement's complete file with a constant number of queries. */
-export async function readEngagementFile(
+export async function readEngagementWithRelatedRecords(
   db: Reader,
   engagement: EngagementTable | EngagementRow,
   today: Day,
-): Promise<EngagementFile> {
+): Promise<EngagementWithRelatedRecords> {
   const {id} = engagement
   const all = await selectEngagementDetails(db, id, engagement.reportDecidedOn ?? engagement.closedOn)
   const small = Object.fromEntries(kinds.map((kind) => [kind, all.filter((each) => each.kind === kind)])) as Record<
@@ -94,7 +94,7 @@ export async function readEngagementFile(
 async function truncateAtDeparture(
   db: Reader,
   engagement: EngagementTable,
-  small: EngagementFile['small'],
+  small: EngagementWithRelatedRecords['small'],
   today: Day,
 ) {
   const {unitId, fiscalYear, closedOn, cancelledOn} = engagement
@@ -125,7 +125,9 @@ async function truncateAtDeparture(
 }
 
 /** Lists an engagement's approval requests, newest first. */
-export const listEngagementApprovalRequests = ({small}: Pick<EngagementFile, 'small'>): ApprovalRequestSummary[] =>
+export const listEngagementApprovalRequests = ({
+  small,
+}: Pick<EngagementWithRelatedRecords, 'small'>): ApprovalRequestSummary[] =>
   [...small.decision].reverse().map(({id, words: text, more, fromDay, toDay}) => ({
     href: decisionPath(id),
     title: text ?? '',
@@ -138,7 +140,10 @@ export const compareLeadFirst = (a: EngagementDetailRow, b: EngagementDetailRow)
   Number(b.more === 'lead') - Number(a.more === 'lead')
 
 /** The members of the team on a day, the lead first. */
-export const listTeamOnDate = ({member}: Pick<EngagementFile['small'], 'member'>, day: Day): EngagementDetailRow[] =>
+export const listTeamOnDate = (
+  {member}: Pick<EngagementWithRelatedRecords['small'], 'member'>,
+  day: Day,
+): EngagementDetailRow[] =>
   member.filter(({fromDay, toDay}) => (fromDay ?? '') <= day && (toDay === null || day <= toDay)).sort(compareLeadFirst)
 
 /**
@@ -146,7 +151,7 @@ export const listTeamOnDate = ({member}: Pick<EngagementFile['small'], 'member'>
  * who join later for scheduled days. `toDay` is set only for a member who leaves before the audit's last day.
  */
 export function listAuditorsNamedInNotice(
-  {engagement, small}: Pick<EngagementFile, 'engagement' | 'small'>,
+  {engagement, small}: Pick<EngagementWithRelatedRecords, 'engagement' | 'small'>,
   day: Day,
 ): EngagementDetailRow[] {
   const days = small.slot.flatMap(({fromDay, toDay}) => [fromDay!, toDay!]).sort()
@@ -167,7 +172,10 @@ export function listAuditorsNamedInNotice(
  * Lists the team memberships that had begun by `day`. Returns all memberships if the team was entered only later, as
  * for a report recorded from paper.
  */
-export function listMembershipsBegunBy({member}: EngagementFile['small'], day: Day | null): EngagementDetailRow[] {
+export function listMembershipsBegunBy(
+  {member}: EngagementWithRelatedRecords['small'],
+  day: Day | null,
+): EngagementDetailRow[] {
   const begun = member.filter(({fromDay}) => day === null || fromDay! <= day)
   return begun.length > 0 ? begun : member
 }

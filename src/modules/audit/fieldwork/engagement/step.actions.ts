@@ -3,7 +3,7 @@
 
 import type {Deps, NewEvent, ReasonOnlyInput, Tx} from '#core'
 import {conflict, invalidField, Refusal} from '#lib'
-import {archiveIssuedDocument, attachSignedOriginal, type OriginalInput} from '#services/documents'
+import {archiveIssuedDocument, attachSignedOriginal, type SignedOriginalScanInput} from '#services/documents'
 import {withdrawPaperEntries} from '#services/from-paper'
 import type {Day} from '#thai'
 import {listAuditableAgencies} from '../../agencies.ts'
@@ -12,7 +12,7 @@ import {dropPendingFindingEditions} from '../../follow-up/finding/edition/editio
 import {listDroppedAudits, listEngagementsByLineage} from '../../planning/plan/carry-over.store.ts'
 import type {PlanEditionTable} from '../../planning/plan/tables.ts'
 import {draftReportLetter} from '../report/draft-letter.page.ts'
-import {distributions, listDistributions} from '../report/report.store.ts'
+import {auditDocumentDistributions, listDistributions} from '../report/report.store.ts'
 import {buildEngagementEventSubject} from './authorship.ts'
 import {columnsClearedOnWithdrawal, deriveStateFromDates} from './correction.ts'
 import {assertPlanItemHasNoEngagement, lockOpenEngagement, recordEngagementStep} from './engagement.actions.ts'
@@ -26,7 +26,7 @@ import {
 } from './engagement.ts'
 import {listEngagementBlockers} from './gates.ts'
 import {auditNoticeLetter} from './notice.page.ts'
-import {readEngagementFile} from './read-engagement.ts'
+import {readEngagementWithRelatedRecords} from './read-engagement.ts'
 import {compareNotifiedDates, rescheduleLetter, rescheduleLetterKind} from './reschedule-letter.paper.ts'
 import type {EngagementState, EngagementTable} from './tables.ts'
 
@@ -59,7 +59,7 @@ export async function advanceEngagement(
   if (onDay > tx.today) throw invalidField('onDay', 'audit.problem.notYet')
   // Independence is checked as of the start date, which this step may be setting.
   const starting = {...engagement, startedOn: changes.startedOn ?? engagement.startedOn}
-  const file = await readEngagementFile(tx.db, starting, tx.today)
+  const file = await readEngagementWithRelatedRecords(tx.db, starting, tx.today)
   // Compare with the dates of the earlier steps, not with when they were entered, because an engagement may be recorded
   // afterwards.
   const last = getLatestEngagementStageDate(engagement)
@@ -149,7 +149,7 @@ export const engagementStageWithdrawal = engagements.withdrawal({
     const {id} = row
     const cleared = columnsClearedOnWithdrawal[row.state]!
     if (row.state === 'cancelled') await assertPlanItemHasNoEngagement(tx, row.unitId, engagementLineageId(row))
-    const {papers, findings, small} = await readEngagementFile(tx.db, row, tx.today)
+    const {papers, findings, small} = await readEngagementWithRelatedRecords(tx.db, row, tx.today)
     if ('startedOn' in cleared) {
       if (papers.length > 0 || findings.some(({state}) => state !== 'withdrawn'))
         throw conflict('auditCorrection.problem.worked')
@@ -159,14 +159,14 @@ export const engagementStageWithdrawal = engagements.withdrawal({
       if (small.request.some(({more: withdrawnReason}) => withdrawnReason === null))
         throw conflict('auditCorrection.problem.requested')
       for (const entry of await listDistributions(tx.db, id))
-        await distributions.remove(tx, entry, 'distribution-withdrawn', {unitId: row.unitId, reason})
+        await auditDocumentDistributions.remove(tx, entry, 'distribution-withdrawn', {unitId: row.unitId, reason})
     }
     const changes = {...cleared, state: deriveStateFromDates({...row, ...cleared})}
     if ('draftIssuedOn' in cleared) {
       await unissueFindings(tx, id, reason)
       for (const entry of await listDistributions(tx.db, id))
         if (entry.paper === 'draft-report')
-          await distributions.remove(tx, entry, 'distribution-withdrawn', {unitId: row.unitId, reason})
+          await auditDocumentDistributions.remove(tx, entry, 'distribution-withdrawn', {unitId: row.unitId, reason})
       changes.draftWithdrawnOn = tx.today
     }
     await engagements.change(tx, row, changes, 'step-withdrawn', {reason})
@@ -180,7 +180,7 @@ export async function issueNotice(
   tx: Tx,
   deps: Deps,
   id: string,
-  {onDay, letter, version, ...original}: Step & OriginalInput & {letter: string},
+  {onDay, letter, version, ...original}: Step & SignedOriginalScanInput & {letter: string},
 ): Promise<void> {
   const row = await lockOpenEngagement(tx, id, 'lead', version)
   await advanceEngagement(tx, row, 'notified', onDay, {notifiedOn: onDay, noticeLetter: letter})
@@ -202,7 +202,7 @@ export async function notifyRescheduledDates(
   tx: Tx,
   deps: Deps,
   id: string,
-  {onDay, letter, ...original}: OriginalInput & {onDay: Day; letter: string},
+  {onDay, letter, ...original}: SignedOriginalScanInput & {onDay: Day; letter: string},
 ) {
   const row = await lockOpenEngagement(tx, id, 'lead', null)
   const days = await compareNotifiedDates(tx.db, row)
@@ -242,7 +242,13 @@ export async function issueDraftReport(
   tx: Tx,
   deps: Deps,
   id: string,
-  {onDay, letter, responseDueOn, version, ...original}: Step & OriginalInput & {letter: string; responseDueOn: Day},
+  {
+    onDay,
+    letter,
+    responseDueOn,
+    version,
+    ...original
+  }: Step & SignedOriginalScanInput & {letter: string; responseDueOn: Day},
 ): Promise<void> {
   const row = await lockOpenEngagement(tx, id, 'lead', version)
   if (responseDueOn < onDay) throw invalidField('responseDueOn', 'engagement.problem.dueBeforeIssue')
@@ -270,7 +276,7 @@ export const recordLetterToAuditee = async (
   letter: string,
   sentOn: Day,
 ) =>
-  distributions.insert(tx, {
+  auditDocumentDistributions.insert(tx, {
     engagementId: id,
     paper: documentKind,
     recipient: (await listAuditableAgencies(tx.db)).find((each) => each.id === agencyId)?.name ?? '',

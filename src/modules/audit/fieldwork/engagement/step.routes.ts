@@ -34,7 +34,7 @@ import {createEngagementLoader, engagementCrumbs} from './engagement.routes.ts'
 import {type EngagementRow, engagementById} from './engagement.store.ts'
 import {engagementsPath, isConsulting} from './engagement.ts'
 import {auditNoticeLetter, buildAuditNoticeDateWarnings} from './notice.page.ts'
-import {readEngagementFile} from './read-engagement.ts'
+import {readEngagementWithRelatedRecords} from './read-engagement.ts'
 import {
   compareNotifiedDates,
   rescheduleLetter,
@@ -84,7 +84,10 @@ export function engagementStepRoutes(router: Routes, deps: Deps): void {
           : null,
     }),
     questions: async (row, {onDay, letter}) => [
-      ...buildAuditNoticeDateWarnings((await readEngagementFile(deps.db, row, today())).small.slot, onDay),
+      ...buildAuditNoticeDateWarnings(
+        (await readEngagementWithRelatedRecords(deps.db, row, today())).small.slot,
+        onDay,
+      ),
       ...(await listDuplicateRegistryNumberQuestions(deps.db, letter, onDay, {
         kind: auditNoticeLetter.name,
         subjectId: row.id,

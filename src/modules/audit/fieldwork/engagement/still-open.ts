@@ -1,6 +1,6 @@
 // Lists the unfinished audits of earlier years, for the engagement list, the schedule and the overviews.
 import type {Reader} from '#core'
-import {loadEarlierWorkCard, type PageReader} from '#web'
+import {loadPriorYearBacklogCard, type PageViewerContext} from '#web'
 import {formatEngagementNumber} from './engagement.page.ts'
 import {engagementPath, engagementsPath} from './engagement.ts'
 import {type EngagementFilter, listEarlierOpenEngagements, listUnopenedPlanItems} from './engagement-list.store.ts'
@@ -13,9 +13,9 @@ export const listUnfinishedEarlierAudits = (
   db: Reader,
   unitId: string | null,
   filter: EngagementFilter,
-  reader: PageReader,
+  reader: PageViewerContext,
 ) =>
-  loadEarlierWorkCard(filter.year, reader, async () => {
+  loadPriorYearBacklogCard(filter.year, reader, async () => {
     const {ability, t} = reader
     const year = filter.year - 1
     const [open, unopened] = await Promise.all([

@@ -2,9 +2,9 @@
 // `audit/matrix/taking`).
 import type {Deps, Translate} from '#core'
 import {type Ctx, field, parseQueryParams, type Routes, translatorFor} from '#web'
-import {requiredTickedIds} from '#web/fields'
+import {requiredCheckboxIdsSchema} from '#web/fields'
 import type {EarlierEngagement} from '../engagement/earlier.store.ts'
-import {type EngagementFile, listTeamOnDate} from '../engagement/read-engagement.ts'
+import {type EngagementWithRelatedRecords, listTeamOnDate} from '../engagement/read-engagement.ts'
 import {formatDuePeriodNote} from '../programme/library.page.ts'
 import {loadRemainingWorkPeriod} from '../programme/procedure.store.ts'
 import {programmePath} from '../programme/procedure.ts'
@@ -19,7 +19,7 @@ import {controlStatusBadge, matrixRowLink} from './matrix-text.ts'
 import type {MatrixRowContent} from './tables.ts'
 
 const isNewTo =
-  ({matrix}: EngagementFile) =>
+  ({matrix}: EngagementWithRelatedRecords) =>
   (row: MatrixRowContent): boolean =>
     !matrix.some((there) => isSameRisk(there, row))
 
@@ -31,7 +31,7 @@ const formatControl = ({control}: MatrixRowContent, t: Translate): string =>
  * preselected.
  */
 function libraryOffer(
-  file: EngagementFile,
+  file: EngagementWithRelatedRecords,
   library: readonly MatrixLibraryEntry[],
   subject: string | undefined,
   t: Translate,
@@ -62,7 +62,7 @@ function libraryOffer(
  * preselected.
  */
 function earlierOffer(
-  file: EngagementFile,
+  file: EngagementWithRelatedRecords,
   earlier: readonly EarlierMatrix[],
   others: readonly EarlierEngagement[],
   t: Translate,
@@ -96,13 +96,13 @@ function earlierOffer(
 const base = matrixPath(':id')
 
 /** The checkbox list of rows to copy, sized so that every row can be read in full without an inner scrollbar. */
-const ids = field.custom({kind: 'checkboxes', width: 'medium'}, requiredTickedIds())
+const ids = field.custom({kind: 'checkboxes', width: 'medium'}, requiredCheckboxIdsSchema())
 
 /**
  * Routes that fill a matrix from the library or earlier engagements, and create work programme procedures from the
  * matrix.
  */
-export function matrixFillingRoutes(router: Routes, deps: Deps): void {
+export function matrixCopyAndProcedureRoutes(router: Routes, deps: Deps): void {
   const form = createMatrixFormGroup(router, deps)
   const daysLeft = async ({engagement}: EngagementWithDetails, t: Translate) =>
     formatDuePeriodNote(await loadRemainingWorkPeriod(deps.db, engagement, deps.clock.today()), t)

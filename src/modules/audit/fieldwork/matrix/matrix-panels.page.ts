@@ -5,7 +5,7 @@ import type {PanelLoader} from '#web'
 import {findInspectableFinding} from '../../follow-up/finding/finding.store.ts'
 import {engagementById} from '../engagement/engagement.store.ts'
 import {hasReachedState, isEngagementOver} from '../engagement/engagement.ts'
-import type {EngagementFile} from '../engagement/read-engagement.ts'
+import type {EngagementWithRelatedRecords} from '../engagement/read-engagement.ts'
 import {countRisks, formatMatrixSummary, reportedControlStatus} from './matrix.paper.ts'
 import {loadEngagementMatrix} from './matrix.store.ts'
 import {listControlGaps, matrixPath} from './matrix.ts'
@@ -39,7 +39,11 @@ export const loadFindingMatrixPanels: PanelLoader = async ({db}, {ability}, {sub
 }
 
 /** Builds the view of the control gaps as the report states them. Returns null for an engagement without a matrix. */
-export const buildControlGapsView = ({engagement, matrix, findings}: EngagementFile, t: Translate, lang: Lang) =>
+export const buildControlGapsView = (
+  {engagement, matrix, findings}: EngagementWithRelatedRecords,
+  t: Translate,
+  lang: Lang,
+) =>
   matrix.length === 0
     ? null
     : {
@@ -61,7 +65,7 @@ export const buildControlGapsView = ({engagement, matrix, findings}: EngagementF
  * The report summarises the numbers of risks and controls in a Thai sentence. This lists the same numbers with
  * translated labels, for users of the English interface.
  */
-function describeCounts(matrix: EngagementFile['matrix'], t: Translate): string {
+function describeCounts(matrix: EngagementWithRelatedRecords['matrix'], t: Translate): string {
   const byResult = Map.groupBy(matrix, reportedControlStatus)
   const counts = (['no-control', 'effective', 'in-part', 'failed', 'not-tested', 'unrecorded'] as const).flatMap(
     (result) => {

@@ -12,15 +12,21 @@ import {isSameProcedure} from '../programme/procedure.ts'
 import {activateProgrammeIfReady} from '../programme/programme-review.actions.ts'
 import {assertAuditorIndependent} from '../team/unimpaired.ts'
 import {loadMatrixLibrary} from './library/library.store.ts'
-import {listMatrixLinks, loadEngagementMatrix, loadMatricesToCopy, matrixLinks, matrixRows} from './matrix.store.ts'
 import {
+  listProcedureAndFindingLinks,
+  loadEngagementMatrix,
+  loadMatricesToCopy,
+  matrixProcedureAndFindingLinks,
+  matrixRows,
+} from './matrix.store.ts'
+import {
+  areMatrixRowsInConflict,
   isFindingRetracted,
   isSameRisk,
   lacksProcedure,
   type MatrixRow,
   type MatrixRowInput,
   matrixRowAuthorIds,
-  matrixRowsConflict,
   maxMatrixRows,
   pickMatrixRowContent,
 } from './matrix.ts'
@@ -44,7 +50,7 @@ export async function lockMatrixEngagement(tx: Tx, id: string): Promise<Engageme
 async function assertValidRow(tx: Tx, engagementId: string, input: MatrixRowInput, own: string | null): Promise<void> {
   const problems: Problem[] = []
   const other = (await loadEngagementMatrix(tx.db, engagementId)).find(
-    (row) => row.id !== own && matrixRowsConflict(row, input),
+    (row) => row.id !== own && areMatrixRowsInConflict(row, input),
   )
   if (other) {
     const key = other.control === input.control ? 'twice' : other.control === null ? 'saidNone' : 'hasControl'
@@ -94,15 +100,17 @@ const addAuthor = ({actor}: Tx, row: Pick<MatrixRowTable, 'hands'>): string =>
  * @returns whether any link changed
  */
 async function setProcedures(tx: Tx, {id, unitId}: EngagementTable, row: RowRef, wanted: readonly string[]) {
-  const existing = (await listMatrixLinks(tx.db, {rowId: row.id})).filter(({procedureId}) => procedureId !== null)
+  const existing = (await listProcedureAndFindingLinks(tx.db, {rowId: row.id})).filter(
+    ({procedureId}) => procedureId !== null,
+  )
   let changed = false
   for (const {id: procedureId, subject} of await selectEngagementProcedures(tx.db, id)) {
     const link = existing.find((each) => each.procedureId === procedureId)
     if (wanted.includes(procedureId) === (link !== undefined)) continue
     const payload = {matrixRisk: row.risk, auditSubject: subject}
-    if (link) await matrixLinks.remove(tx, link, 'procedure-unlinked', {unitId, before: payload})
+    if (link) await matrixProcedureAndFindingLinks.remove(tx, link, 'procedure-unlinked', {unitId, before: payload})
     else
-      await matrixLinks.add(tx, {engagementId: id, rowId: row.id, procedureId}, 'procedure-linked', {
+      await matrixProcedureAndFindingLinks.add(tx, {engagementId: id, rowId: row.id, procedureId}, 'procedure-linked', {
         unitId,
         after: payload,
       })
@@ -167,7 +175,7 @@ export const matrixRowWithdrawal = matrixRows.withdrawal({
   parent: lockMatrixEngagement,
   version: 'none',
   async apply(tx, row, _, {parent: engagement}) {
-    const rowLinks = await listMatrixLinks(tx.db, {rowId: row.id})
+    const rowLinks = await listProcedureAndFindingLinks(tx.db, {rowId: row.id})
     if (row.result !== null || rowLinks.some(({findingId}) => findingId !== null))
       throw conflict('matrix.problem.inUse')
     await setProcedures(tx, engagement, row, [])
@@ -194,9 +202,12 @@ export async function recordControlTestResult(tx: Tx, engagementId: string, id: 
   const changes = {...input, ...late, resultOn: tx.today, resultByName: tx.actor.name}
   await matrixRows.change(tx, row, changes, 'result-recorded', {unitId})
   const findings = await selectEngagementFindings(tx.db, engagementId)
-  for (const link of await listMatrixLinks(tx.db, {rowId: id}))
+  for (const link of await listProcedureAndFindingLinks(tx.db, {rowId: id}))
     if (findings.some((each) => each.id === link.findingId && isFindingRetracted(each)))
-      await matrixLinks.remove(tx, link, 'finding-unlinked', {unitId, before: {matrixRisk: row.risk}})
+      await matrixProcedureAndFindingLinks.remove(tx, link, 'finding-unlinked', {
+        unitId,
+        before: {matrixRisk: row.risk},
+      })
 }
 
 type Link = {rowId: string; findingId: string}
@@ -213,7 +224,10 @@ export async function linkFindingToMatrixRow(tx: Tx, engagementId: string, {rowI
   const unknown = [...(row ? [] : ['rowId']), ...(known ? [] : ['findingId'])]
   if (!row || !known) throw invalid(unknown.map((field) => ({field, message: {key: 'form.choiceUnknown'}})))
   if (row.findingIds.includes(findingId)) throw invalidField('findingId', 'matrix.problem.linkedAlready')
-  await matrixLinks.add(tx, {engagementId, rowId, findingId}, 'finding-linked', {unitId, after: {matrixRisk: row.risk}})
+  await matrixProcedureAndFindingLinks.add(tx, {engagementId, rowId, findingId}, 'finding-linked', {
+    unitId,
+    after: {matrixRisk: row.risk},
+  })
 }
 
 export async function unlinkFindingFromMatrixRow(
@@ -223,9 +237,9 @@ export async function unlinkFindingFromMatrixRow(
 ): Promise<void> {
   const {unitId} = await lockMatrixEngagement(tx, engagementId)
   const row = await matrixRows.locked(tx, rowId, null, {engagementId})
-  const link = (await listMatrixLinks(tx.db, {rowId})).find((each) => each.findingId === findingId)
+  const link = (await listProcedureAndFindingLinks(tx.db, {rowId})).find((each) => each.findingId === findingId)
   if (!link) throw notFound()
-  await matrixLinks.remove(tx, link, 'finding-unlinked', {unitId, before: {matrixRisk: row.risk}})
+  await matrixProcedureAndFindingLinks.remove(tx, link, 'finding-unlinked', {unitId, before: {matrixRisk: row.risk}})
 }
 
 /**
@@ -276,7 +290,10 @@ async function copyMissingRows<T extends MatrixRowContent>(tx: Tx, engagement: E
   const existing = await loadEngagementMatrix(tx.db, engagement.id)
   const missing: T[] = []
   for (const each of some)
-    if (!existing.some((there) => isSameRisk(there, each)) && !missing.some((other) => matrixRowsConflict(other, each)))
+    if (
+      !existing.some((there) => isSameRisk(there, each)) &&
+      !missing.some((other) => areMatrixRowsInConflict(other, each))
+    )
       missing.push(each)
   if (missing.length === 0) throw conflict('matrix.problem.allThere')
   const ids = await appendRows(tx, engagement, missing)

@@ -2,7 +2,7 @@
 
 import {z} from 'zod'
 import {field} from '#web'
-import {buildFieldError, choice, optionalTickedValues} from '#web/fields'
+import {buildFieldError, choice, optionalCheckboxValuesSchema} from '#web/fields'
 import {controlFrequencies, controlKinds, matrixScores} from './matrix.ts'
 import type {MatrixRowContent} from './tables.ts'
 
@@ -31,7 +31,7 @@ export const matrixTemplateFields = {
 
 export const matrixRowFields = {
   ...matrixTemplateFields,
-  procedures: field.custom({kind: 'checkboxes', optional: true}, optionalTickedValues()),
+  procedures: field.custom({kind: 'checkboxes', optional: true}, optionalCheckboxValuesSchema()),
 }
 
 export const validateControlDetails = ({control, controlOwner, frequency, controlKind}: Partial<MatrixRowContent>) =>

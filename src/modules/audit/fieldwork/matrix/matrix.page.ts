@@ -4,7 +4,7 @@ import {can} from '#core'
 import {confirmButton, type PageReaderWithActor, pageHead} from '#web'
 import {acceptsDraftFindings, findingStateBadge} from '../../follow-up/finding/finding.ts'
 import {engagementPath, hasReachedState} from '../engagement/engagement.ts'
-import type {EngagementFile} from '../engagement/read-engagement.ts'
+import type {EngagementWithRelatedRecords} from '../engagement/read-engagement.ts'
 import {programmePath} from '../programme/procedure.ts'
 import {programmeStateBadge} from '../programme/programme.page.ts'
 import {canWorkOnEngagement, crumbsToEngagement, type EngagementWithDetails} from '../programme/programme-loaders.ts'
@@ -80,7 +80,7 @@ export function matrixPage(read: MatrixPageInput & {copies: boolean}, reader: Pa
 }
 
 /** Builds the notices about remaining work on the matrix. Only a missing sign-off blocks the engagement. */
-function buildNotices(file: EngagementFile, sees: boolean, {t}: PageReaderWithActor) {
+function buildNotices(file: EngagementWithRelatedRecords, sees: boolean, {t}: PageReaderWithActor) {
   const {engagement, matrix, findings} = file
   const lacking = matrix.filter(lacksProcedure).length
   const silent =
@@ -101,7 +101,7 @@ function buildNotices(file: EngagementFile, sees: boolean, {t}: PageReaderWithAc
   ]
 }
 
-const isWeakWithoutFinding = (row: MatrixRow, findings: EngagementFile['findings']): boolean =>
+const isWeakWithoutFinding = (row: MatrixRow, findings: EngagementWithRelatedRecords['findings']): boolean =>
   isControlWeak(row) && listMatrixRowFindings(row, findings).length === 0
 
 function buildRowView(row: MatrixRow, read: MatrixPageInput, reader: PageReaderWithActor) {

@@ -3,7 +3,7 @@
 import {translator} from '#core'
 import {type DocumentBlock, documentCell, headingBlock, numericCell, textBlock} from '#services/approvals'
 import type {FindingTable} from '../../follow-up/finding/tables.ts'
-import type {EngagementFile} from '../engagement/read-engagement.ts'
+import type {EngagementWithRelatedRecords} from '../engagement/read-engagement.ts'
 import {
   calculateMatrixRiskLevel,
   listControlGaps,
@@ -22,7 +22,7 @@ import {
 
 const t = translator('th')
 
-type MatrixPageData = Pick<EngagementFile, 'matrix'> & {findings: readonly FindingTable[]}
+type MatrixPageData = Pick<EngagementWithRelatedRecords, 'matrix'> & {findings: readonly FindingTable[]}
 
 const multilineCell = (...lines: (string | null | false)[]) => documentCell(lines.filter(Boolean).join('\n') || '-')
 /** Puts text in parentheses, because Thai has no full stop to separate the parts of a cell. */
@@ -45,7 +45,7 @@ function resultCell(row: MatrixRow, status: MatrixControlStatus | 'unrecorded', 
  * null for the engagement plan.
  */
 export function buildMatrixPrintBlocks(
-  {matrix, procedures}: Pick<EngagementFile, 'matrix' | 'procedures'>,
+  {matrix, procedures}: Pick<EngagementWithRelatedRecords, 'matrix' | 'procedures'>,
   results: Pick<MatrixPageData, 'findings'> | null,
 ): DocumentBlock[] {
   const numbers = (row: MatrixRow) => procedures.flatMap(({id}, at) => (row.procedureIds.includes(id) ? at + 1 : []))

@@ -2,7 +2,7 @@ import {can, type Deps, type Translate} from '#core'
 import {conflict, pluckIds} from '#lib'
 import {showDocument} from '#services/documents'
 import {type Ctx, field, formGroup, getPageReader, parseQueryParams, type Routes, show, withdrawalButton} from '#web'
-import {findingTitleField, officeValueOptions, severityField} from '../../follow-up/finding/finding.fields.ts'
+import {buildOfficeDefinedOptions, findingTitleField, severityField} from '../../follow-up/finding/finding.fields.ts'
 import {acceptsDraftFindings, findingPath} from '../../follow-up/finding/finding.ts'
 import {loadSeverityLevels} from '../../follow-up/finding/severity.ts'
 import {hasReachedState} from '../engagement/engagement.ts'
@@ -123,7 +123,7 @@ export function matrixRoutes(router: Routes, deps: Deps): void {
     },
     fields: {title: findingTitleField, severity: severityField},
     widgets: async () => ({
-      severity: {options: officeValueOptions(await loadSeverityLevels(deps.db, deps.clock.today()))},
+      severity: {options: buildOfficeDefinedOptions(await loadSeverityLevels(deps.db, deps.clock.today()))},
     }),
     values: ({row}) => ({title: row.risk.length <= 240 ? row.risk : ''}),
     run: (tx, {row}, input) => draftFindingFromMatrixRow(tx, row.engagementId, row.id, input),

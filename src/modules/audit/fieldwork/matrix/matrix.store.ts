@@ -20,9 +20,13 @@ export const matrixRows = withEvents('matrixRow', {
  * The links from matrix rows to procedures and findings. Events store a finding's id, so that the history shows its
  * title only to users who may read it.
  */
-export const matrixLinks = withEvents('matrixLink', {...history, own: [], unlogged: ['rowId', 'procedureId']})
+export const matrixProcedureAndFindingLinks = withEvents('matrixLink', {
+  ...history,
+  own: [],
+  unlogged: ['rowId', 'procedureId'],
+})
 
-export const listMatrixLinks = (
+export const listProcedureAndFindingLinks = (
   db: Reader,
   where: Partial<Pick<MatrixLinkTable, 'rowId' | 'procedureId' | 'findingId'>>,
 ): Promise<MatrixLinkTable[]> =>
@@ -73,9 +77,9 @@ export async function unlinkProcedure(
   {unitId}: Pick<EngagementTable, 'unitId'>,
   {id, subject}: {id: string; subject: string},
 ): Promise<void> {
-  for (const link of await listMatrixLinks(tx.db, {procedureId: id})) {
+  for (const link of await listProcedureAndFindingLinks(tx.db, {procedureId: id})) {
     const {risk} = await matrixRows.locked(tx, link.rowId, null)
-    await matrixLinks.remove(tx, link, 'procedure-unlinked', {
+    await matrixProcedureAndFindingLinks.remove(tx, link, 'procedure-unlinked', {
       unitId,
       before: {matrixRisk: risk, auditSubject: subject},
     })

@@ -62,7 +62,7 @@ export const isSameRisk = (one: MatrixRowContent, other: MatrixRowContent): bool
  * Whether two rows duplicate or contradict each other. A risk has either one row for each of its controls, or a single
  * row without a control.
  */
-export const matrixRowsConflict = (one: MatrixRowContent, other: MatrixRowContent): boolean =>
+export const areMatrixRowsInConflict = (one: MatrixRowContent, other: MatrixRowContent): boolean =>
   isSameRisk(one, other) && (one.control === other.control || one.control === null || other.control === null)
 
 /**

@@ -19,7 +19,7 @@ import {withAgencyNameOn} from '../../agency.store.ts'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
 import {engagementPath, engagementsPath} from '../engagement/engagement.ts'
 import type {AuditPrintSheet} from '../engagement/engagement-plan.paper.ts'
-import {readEngagementFile} from '../engagement/read-engagement.ts'
+import {readEngagementWithRelatedRecords} from '../engagement/read-engagement.ts'
 import type {AuditMeetingTable} from '../engagement/tables.ts'
 import {
   assertCanWorkOnEngagement,
@@ -118,7 +118,7 @@ export function meetingRoutes(router: Routes, deps: Deps): void {
   }
   /** Loads the engagement file, and checks that the user is on the team and the engagement is still open. */
   async function fileOfTeam(engagement: EngagementRow, ctx: Ctx) {
-    const file = await readEngagementFile(deps.db, engagement, deps.clock.today())
+    const file = await readEngagementWithRelatedRecords(deps.db, engagement, deps.clock.today())
     assertCanWorkOnEngagement({engagement, file}, getPageReader(ctx, deps))
     return file
   }

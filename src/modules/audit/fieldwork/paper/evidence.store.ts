@@ -2,7 +2,7 @@ import {sql} from 'kysely'
 import {type Reader, type Writer, withEvents} from '#core'
 import {invalidField} from '#lib'
 import {responseFilesSubject} from '../../follow-up/finding/answer/answer.ts'
-import {progressFilesSubject} from '../../follow-up/finding/follow-up/follow-up.ts'
+import {progressReportFilesSubject} from '../../follow-up/finding/follow-up/follow-up.ts'
 import type {EngagementTable, EvidenceTable} from '../engagement/tables.ts'
 import {documentRequestSubject} from '../request/document-request.ts'
 
@@ -89,7 +89,7 @@ export async function listAgencySentFiles(
     .innerJoin('followUp', 'followUp.id', 'file.subjectId')
     .innerJoin('finding', 'finding.id', 'followUp.findingId')
     .select([originIs('progress'), 'finding.title as about', 'finding.engagementId'])
-    .where('file.subject', '=', progressFilesSubject)
+    .where('file.subject', '=', progressReportFilesSubject)
     .where(within('finding'))
   const delivered = files
     .innerJoin('documentRequest', 'documentRequest.id', 'file.subjectId')

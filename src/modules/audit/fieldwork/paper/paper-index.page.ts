@@ -1,6 +1,6 @@
 import type {Translate} from '#core'
 import {createObjectCache} from '#lib'
-import type {PageReader} from '#web'
+import type {PageViewerContext} from '#web'
 import {buildPager, formModel, withQuery} from '#web'
 import type {EngagementHeader} from '../engagement/engagement.store.ts'
 import {engagementPath, engagementsPath} from '../engagement/engagement.ts'
@@ -41,7 +41,10 @@ export const workingPaperListCrumbs = ({id, title}: Pick<EngagementTable, 'id' |
 ]
 
 /** The working papers of an engagement, ordered by reference. */
-export function workingPapersPage({engagement, writes, rows, counts, filter, onFirst}: IndexRead, reader: PageReader) {
+export function workingPapersPage(
+  {engagement, writes, rows, counts, filter, onFirst}: IndexRead,
+  reader: PageViewerContext,
+) {
   const {t} = reader
   const path = workingPapersPath(engagement.id)
   const fields = Object.entries(filter)

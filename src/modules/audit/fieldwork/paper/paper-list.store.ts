@@ -3,7 +3,7 @@ import {
   type Ability,
   buildConcatenatedQuery,
   cachedConcatenatedQuery,
-  canOnMatchingRows,
+  canAccessAllMatchingRows,
   isDatabaseServer,
   type Reader,
   rawQuery,
@@ -96,7 +96,7 @@ export async function listWorkingPapers(
   ability: Ability,
   query: WorkingPaperListQuery,
 ): Promise<ListedWorkingPaper[]> {
-  if (!canOnMatchingRows(ability, 'read', 'WorkingPaper', query)) return []
+  if (!canAccessAllMatchingRows(ability, 'read', 'WorkingPaper', query)) return []
   const {where, values} = buildConditions(query)
   return runConcatenatedQuery(db, buildListQuery(db, where, workingPapersPageSize + 1), values)
 }
@@ -110,7 +110,7 @@ export async function listAllWorkingPapers(
   of: EngagementScope,
 ): Promise<ListedWorkingPaper[]> {
   const all: ListedWorkingPaper[] = []
-  if (!canOnMatchingRows(ability, 'read', 'WorkingPaper', of)) return all
+  if (!canAccessAllMatchingRows(ability, 'read', 'WorkingPaper', of)) return all
   for (let after: string | undefined; ; ) {
     const {where, values} = buildConditions({...of, after})
     const some = await runConcatenatedQuery(db, buildListQuery(db, where, batchSize), values)

@@ -19,7 +19,7 @@ import type {WorkingPaperDetails} from './read-paper.ts'
 import {parseStoredSample, type Sample} from './sample.ts'
 import {
   formatAddenda,
-  parseAttachedResults,
+  parseAttachedLedgerResults,
   serialiseWorkingPaperForSigning,
   workingPaperPath,
   workingPapersPath,
@@ -79,7 +79,7 @@ function buildBodyBlocks({paper, procedure, evidence, references, ends, notes}: 
   const sample = parseStoredSample(paper.sample)
   const current = evidence.filter(({replacedById}) => replacedById === null)
   const others = references.flatMap(({fromId, toId}) => ends.get(fromId === paper.id ? toId : fromId) ?? [])
-  const results = parseAttachedResults(paper).map(({title}, at) =>
+  const results = parseAttachedLedgerResults(paper).map(({title}, at) =>
     textBlock(t('analysis.paper.table', {number: at + 1, name: title})),
   )
   const parts = workingPaperTextFields.flatMap((part) => [

@@ -3,7 +3,7 @@ import type {Reader} from '#core'
 import {readSetting} from '#services/settings'
 import type {Day} from '#thai'
 import type {EngagementTable, WorkingPaperTable} from '../engagement/tables.ts'
-import type {ReviewParams} from '../programme/review-method.ts'
+import type {ReviewerEligibilityParams} from '../programme/review-method.ts'
 import {listImpairments} from '../team/impairment.store.ts'
 import {listActivePeerReviewers, listAuditUnitSigners, listLinkedOfficialIds} from './signer.store.ts'
 import {workingPaperAuthorIds} from './working-paper.ts'
@@ -17,7 +17,7 @@ export async function loadWorkingPaperReviewParams(
   engagement: EngagementTable,
   paper: WorkingPaperTable,
   today: Day,
-): Promise<ReviewParams> {
+): Promise<ReviewerEligibilityParams> {
   const authorIds = [
     ...new Set([...workingPaperAuthorIds(paper), ...[paper.preparerId, paper.editedById].filter((id) => id !== null)]),
   ]

@@ -6,7 +6,7 @@ import {field, type Input} from '#web'
 import {isSheetConclusionOutdated, parseTickSheets} from '../../analytics/sampling/tick-sheet.ts'
 import type {SignOffTable, WorkingPaperTable} from '../engagement/tables.ts'
 import {findAvailableReviewMethod, isReviewer} from '../programme/review-method.ts'
-import {composeActions} from '../stage/compose.ts'
+import {runActionsCollectingErrors} from '../stage/compose.ts'
 import {assertNotApiToken, signCheckbox} from '../stage/sign-checkbox.ts'
 import {assertAuditorIndependent} from '../team/unimpaired.ts'
 import {addEvidence} from './evidence.actions.ts'
@@ -131,7 +131,7 @@ export async function attachEvidenceAndSign(
   id: string,
   {files, sign}: Input<typeof attachAndSignFields>,
 ) {
-  await composeActions(async (attempt) => {
+  await runActionsCollectingErrors(async (attempt) => {
     for (const file of files)
       await attempt(
         () => addEvidence(tx, engagementId, id, file),

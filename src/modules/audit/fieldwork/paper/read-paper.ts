@@ -6,7 +6,7 @@ import {isSheetConclusionOutdated, parseTickSheets} from '../../analytics/sampli
 import {
   type EngagementHeader,
   type EngagementRow,
-  visibleEngagement,
+  findVisibleEngagement,
   visibleEngagementHeader,
 } from '../engagement/engagement.store.ts'
 import {isTeamMember} from '../team/team.store.ts'
@@ -25,7 +25,7 @@ import {getWorkingPaperReadOnlyReason, missingWorkingPaperParts, workingPaperAut
 
 /** Loads the engagement named in the URL, and whether the user may currently edit its working papers. */
 export const loadEngagementForWorkingPapers = (ctx: Ctx, deps: Deps) =>
-  loadEngagementAccess(ctx, deps, visibleEngagement)
+  loadEngagementAccess(ctx, deps, findVisibleEngagement)
 
 /**
  * Loads only the header columns of the engagement named in the URL, and whether the user may currently edit its working

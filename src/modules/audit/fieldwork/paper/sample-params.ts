@@ -14,7 +14,7 @@ import {maxPopulationLines, type Sample} from './sample.ts'
 export type SamplePopulation = Pick<Sample, 'count' | 'population' | 'source' | 'lines'>
 
 /** A population that was typed into the form. */
-export const populationFromForm = ({population, count, lines}: SampleInput): SamplePopulation =>
+export const readSamplePopulationFromForm = ({population, count, lines}: SampleInput): SamplePopulation =>
   population === 'numbers'
     ? {population, count: count ?? 0, source: null, lines: null}
     : withValidatedCount({population, source: null, lines}, 'lines')

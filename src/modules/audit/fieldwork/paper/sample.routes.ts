@@ -2,8 +2,8 @@ import {type Deps, recordReadAccess, transact} from '#core'
 import {invalidField, notFound} from '#lib'
 import {writeWorkbook} from '#lib/sheets'
 import {showDocument} from '#services/documents'
-import {importPreviewOptions, receiveTable} from '#services/imports'
-import {type Ctx, callerWithSubmission, type FormResult, type Routes, sendWorkbook, translatorFor} from '#web'
+import {importPreviewOptions, receiveUploadedTable} from '#services/imports'
+import {type Ctx, type FormResult, getCallerWithSubmissionId, type Routes, sendWorkbook, translatorFor} from '#web'
 import {defaultSamplingPlan, toSamplingPlan, validateSamplingPlan} from '../../analytics/sampling/plan.fields.ts'
 import {buildSamplePrint} from './paper-print.page.ts'
 import {withNamesAtSigning, workingPaperForms, workingPaperRoute} from './paper-route.ts'
@@ -11,7 +11,7 @@ import {assertCanEditWorkingPapers, loadWorkingPaperDetails, loadWorkingPaperWit
 import {drawWorkingPaperSample} from './sample.actions.ts'
 import {checkPopulation, type SampleInput, sampleFields} from './sample.fields.ts'
 import {generateSampleSeed, parseStoredSample} from './sample.ts'
-import {populationFromForm} from './sample-params.ts'
+import {readSamplePopulationFromForm} from './sample-params.ts'
 import {type WorkingPaperRow, workingPapers} from './working-paper.store.ts'
 import {workingPaperPath} from './working-paper.ts'
 
@@ -51,15 +51,15 @@ async function draw(
   const {size, method, version, column} = input
   const drawing = {size, method, seed: input.seed ?? generateSampleSeed(), plan: toSamplingPlan(input), version}
   if (input.population !== 'workbook') {
-    const params = {...populationFromForm(input), ...drawing}
-    const location = await transact(deps, callerWithSubmission(ctx), async (tx) => {
+    const params = {...readSamplePopulationFromForm(input), ...drawing}
+    const location = await transact(deps, getCallerWithSubmissionId(ctx), async (tx) => {
       await drawWorkingPaperSample(tx, paper.engagementId, paper.id, params)
       return workingPaperPath(paper)
     })
     return {location, flash: {key: 'paper.said.sampled'}}
   }
   const about = {id: paper.engagementId, paperId: paper.id, column: column ?? '', drawing: JSON.stringify(drawing)}
-  return receiveTable(ctx, deps, 'population', about).catch((error) => {
+  return receiveUploadedTable(ctx, deps, 'population', about).catch((error) => {
     // If the import fails because the file lacks the heading, show the error at the field in which the heading was
     // entered.
     const {key, values} = error.problems?.[0]?.message ?? {}

@@ -14,7 +14,7 @@ import {
   translatorFor,
   withdrawalButton,
 } from '#web'
-import {buildFieldError, optionalTickedValues} from '#web/fields'
+import {buildFieldError, optionalCheckboxValuesSchema} from '#web/fields'
 import {findAvailableReviewMethod} from '../programme/review-method.ts'
 import {addEvidence, attachAgencyFilesAsEvidence, removeEvidence, replaceEvidence} from './evidence.actions.ts'
 import {listAgencySentFiles} from './evidence.store.ts'
@@ -223,7 +223,7 @@ export function evidenceRoutes(router: Routes, deps: Deps): void {
   form('attached', {
     path: `${workingPaperRoute}/evidence/sent`,
     requireOpen: assertCanEditWorkingPapers,
-    fields: {sent: field.custom({kind: 'checkboxes', label: 'answer.evidence.choose'}, optionalTickedValues())},
+    fields: {sent: field.custom({kind: 'checkboxes', label: 'answer.evidence.choose'}, optionalCheckboxValuesSchema())},
     async widgets({engagement}, _, ctx) {
       const options = (await listAgencySentFiles(deps.db, engagement, {most: maxAgencyFiles})).map((each) => ({
         value: each.id,

@@ -1,6 +1,6 @@
 import {can, type Translate} from '#core'
 import {type RecordTimeline, toHistoryViewModel} from '#services/history'
-import {callout, confirmButton, fact, type PageReader, pageHead} from '#web'
+import {callout, confirmButton, fact, type PageViewerContext, pageHead} from '#web'
 import {findAvailableReviewMethod, isReviewer} from '../programme/review-method.ts'
 import {buildCrossReferenceItems, referencesPath} from './cross-reference.page.ts'
 import {workingPaperBadge, workingPaperListCrumbs} from './paper-index.page.ts'
@@ -23,7 +23,7 @@ import {
   workingPaperTextFields,
 } from './working-paper.ts'
 
-type Reader = PageReader & {accountId: string | null}
+type Reader = PageViewerContext & {accountId: string | null}
 
 /** One working paper with everything that belongs to it, and what this reader can do next. */
 export function workingPaperPage(read: WorkingPaperDetails, history: RecordTimeline, {ability, accountId, t}: Reader) {

@@ -1,7 +1,7 @@
 // A working paper: its reference, what it must contain before it is signed, and what exactly a signature covers.
 import {z} from 'zod'
 import type {Translate} from '#core'
-import {type AcceptedBy, frozenJsonReader, type Message, readJson} from '#lib'
+import {type AssertSchemaAccepts, createImmutableJsonReader, type Message, readJson} from '#lib'
 import {arabicDigits, type Day} from '#thai'
 import {requiredText} from '#web/fields'
 import {hashTickSheet, parseTickSheets} from '../../analytics/sampling/tick-sheet.ts'
@@ -83,7 +83,7 @@ export const missingWorkingPaperParts = (paper: Pick<WorkingPaperTable, (typeof 
  * A ledger test result or ledger sample attached to a working paper. The hash covers the ledger's rows, the test's
  * parameters and its outcome.
  */
-export type AttachedResult = {
+export type AttachedLedgerAnalysis = {
   id: string
   title: string
   sha256: string
@@ -95,23 +95,24 @@ export type AttachedResult = {
   revision?: number
 }
 
-export const parseAttachedResults = ({ledgerResults}: Pick<WorkingPaperTable, 'ledgerResults'>): AttachedResult[] =>
-  readJson<AttachedResult[]>(ledgerResults ?? '[]')
+export const parseAttachedLedgerResults = ({
+  ledgerResults,
+}: Pick<WorkingPaperTable, 'ledgerResults'>): AttachedLedgerAnalysis[] =>
+  readJson<AttachedLedgerAnalysis[]>(ledgerResults ?? '[]')
 
 export type SignedContent = Pick<
   WorkingPaperTable,
   'reference' | 'title' | 'procedureId' | (typeof workingPaperTextFields)[number]
 > & {
   sample: object | null
-  results?: AttachedResult[]
+  results?: AttachedLedgerAnalysis[]
   tickSheets?: {title: string; sha256: string}[]
   evidence: Pick<EvidenceTable, 'id' | 'name' | 'edition' | 'sha256'>[]
 }
 
-export const readSignedContent = frozenJsonReader<AcceptedBy<typeof signedContentSchema, SignedContent>>(
-  'signed content',
-  signedContentSchema,
-)
+export const readSignedContent = createImmutableJsonReader<
+  AssertSchemaAccepts<typeof signedContentSchema, SignedContent>
+>('signed content', signedContentSchema)
 
 /**
  * Serialises, as JSON, the content of a working paper that a signature covers: all its text, the drawn sample, and the
@@ -128,7 +129,7 @@ export function serialiseWorkingPaperForSigning(paper: WorkingPaperTable, eviden
     source,
     // The population's lines are omitted, because `populationHash` represents them.
     sample: sample && {...sample, lines: null},
-    ...(paper.ledgerResults && {results: parseAttachedResults(paper)}),
+    ...(paper.ledgerResults && {results: parseAttachedLedgerResults(paper)}),
     ...(paper.tickSheets && {
       tickSheets: parseTickSheets(paper).map((sheet) => ({title: sheet.title, sha256: hashTickSheet(sheet)})),
     }),

@@ -47,7 +47,7 @@ function listDaysInSpan({fromDay, toDay}: DateSpan): Day[] {
  * the original due dates, which decide the order. Procedures that shared a date still share one. Procedures that had no
  * date come last, one after another.
  */
-export function spreadDueDates(
+export function distributeDueDatesEvenly(
   before: readonly (Day | null)[],
   {days}: Pick<RemainingWorkPeriod, 'days'>,
 ): (Day | null)[] {

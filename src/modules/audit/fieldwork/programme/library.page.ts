@@ -1,7 +1,16 @@
 // View models for the procedure library's page, and for the page that copies library procedures into a work programme.
 
 import {can, canSome, type Translate} from '#core'
-import {buildPager, callout, confirmButton, formModel, type PageReader, pageHead, type ShownForm, withQuery} from '#web'
+import {
+  buildPager,
+  callout,
+  confirmButton,
+  formModel,
+  type PageViewerContext,
+  pageHead,
+  type ShownForm,
+  withQuery,
+} from '#web'
 import {encodeUniverseCursor} from '../../planning/universe/auditable.ts'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
 import {engagementsPath} from '../engagement/engagement.ts'
@@ -83,7 +92,7 @@ function buildSearchAndFilters(
   }
 }
 
-export function procedureLibraryPage(found: LibrarySearchResult & {onFirst: boolean}, {ability, t}: PageReader) {
+export function procedureLibraryPage(found: LibrarySearchResult & {onFirst: boolean}, {ability, t}: PageViewerContext) {
   const {filter, rows, total, onFirst} = found
   const shown = rows.slice(0, procedureLibraryPageSize)
   const last = shown.at(-1)
@@ -144,7 +153,7 @@ function withdrawOrRestoreButton({id, subject, withdrawn}: ProcedureTemplateTabl
  * The maximum number of library procedures offered on the copy page. Users search or filter by subject to find the
  * rest.
  */
-export const maxOfferedProcedures = 100
+export const maxLibraryProceduresShown = 100
 
 /** Formats the note that tells the user in which period copied procedures will fall due. */
 export const formatDuePeriodNote = (period: RemainingWorkPeriod | null, t: Translate): string =>

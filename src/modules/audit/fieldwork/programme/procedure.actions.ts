@@ -2,15 +2,15 @@
 
 import type {Tx} from '#core'
 import {conflict, invalidField, notFound, orNotFound} from '#lib'
-import {assertOfficialStays} from '#modules/personnel'
+import {assertOfficialRemainsInUnit} from '#modules/personnel'
 import {loadAuditorNames} from '../../planning/auditor/auditor.store.ts'
-import {listTeamMembersFrom} from '../../planning/schedule/slot.store.ts'
+import {listTeamMembersFromDate} from '../../planning/schedule/slot.store.ts'
 import {lockEngagementForTeam} from '../engagement/engagement.actions.ts'
 import {hasReachedState} from '../engagement/engagement.ts'
 import {selectEngagementProcedures} from '../engagement/engagement-file.store.ts'
 import type {AuditProcedureTable, EngagementTable} from '../engagement/tables.ts'
 import {unlinkProcedure} from '../matrix/matrix.store.ts'
-import {spreadDueDates} from './due-days.ts'
+import {distributeDueDatesEvenly} from './due-days.ts'
 import type {ProcedureInput} from './procedure.fields.ts'
 import {
   auditProcedures,
@@ -45,10 +45,12 @@ async function assertOnTeam(
   before: string | null,
 ) {
   if (officialId === null || officialId === before) return
-  if (!(await listTeamMembersFrom(tx.db, engagement.id, tx.today)).some((member) => member.officialId === officialId))
+  if (
+    !(await listTeamMembersFromDate(tx.db, engagement.id, tx.today)).some((member) => member.officialId === officialId)
+  )
     throw invalidField('officialId', 'programme.problem.notOnTeam')
   const name = (await loadAuditorNames(tx.db, [officialId])).get(officialId) ?? ''
-  await assertOfficialStays(tx.db, 'officialId', {officialId, unitId: engagement.unitId, name}, tx.today, dueOn)
+  await assertOfficialRemainsInUnit(tx.db, 'officialId', {officialId, unitId: engagement.unitId, name}, tx.today, dueOn)
 }
 
 /** @returns the id of the new procedure, which comes last */
@@ -163,7 +165,7 @@ export async function appendProcedures(
   if (missing.length === 0) return 0
   const period = await loadRemainingWorkPeriod(tx.db, engagement, tx.today)
   const before = missing.map(({dueOn}) => dueOn ?? null)
-  const days = period ? spreadDueDates(before, period) : []
+  const days = period ? distributeDueDatesEvenly(before, period) : []
   const next = (present.at(-1)?.position ?? 0) + 1
   const own = {engagementId: engagement.id, draftedBy: tx.actor.accountId, officialId}
   const rows = missing.map((each, at) => ({

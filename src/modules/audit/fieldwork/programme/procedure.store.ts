@@ -4,7 +4,11 @@ import {holidayCalendar} from '#services/settings'
 import type {Day} from '#thai'
 import {findApprovedPlanItem} from '../../planning/plan/annual-audit-plan.store.ts'
 import {listFiscalYearMonths} from '../../planning/schedule/working-time.ts'
-import {type EarlierEngagement, earlierEngagementQuery, hasSameSubject} from '../engagement/earlier.store.ts'
+import {
+  buildSameAuditSubjectCondition,
+  type EarlierEngagement,
+  earlierEngagementQuery,
+} from '../engagement/earlier.store.ts'
 import type {EngagementTable} from '../engagement/tables.ts'
 import {isActiveOnOrAfter} from '../team/team.ts'
 import {calculateRemainingWorkPeriod, type RemainingWorkPeriod} from './due-days.ts'
@@ -46,7 +50,7 @@ export async function countProcedureWorkingPapers(db: Reader, procedureId: strin
  */
 export function findEarlierProgramme(db: Reader, engagement: EngagementTable): Promise<EarlierEngagement | undefined> {
   const {agencyId, kind} = engagement
-  const isSame = hasSameSubject(db, engagement)
+  const isSame = buildSameAuditSubjectCondition(db, engagement)
   return earlierEngagementQuery(db, engagement, 'auditProcedure')
     .where((where) => where.or([isSame(where), where.and({agencyId, kind})]))
     .clearOrderBy()

@@ -4,7 +4,7 @@ import {readJson} from '#lib'
 import type {Day} from '#thai'
 import {engagementPath} from '../engagement/engagement.ts'
 import type {EngagementWorkingPaper} from '../engagement/engagement-file.store.ts'
-import type {EngagementFile} from '../engagement/read-engagement.ts'
+import type {EngagementWithRelatedRecords} from '../engagement/read-engagement.ts'
 import type {AuditProcedureTable} from '../engagement/tables.ts'
 
 export const programmePath = (engagementId: string): string => `${engagementPath(engagementId)}/programme`
@@ -22,7 +22,7 @@ export const pickProcedureTexts = ({subject, purpose, what, population, sample}:
 })
 
 /** Returns default form values for a work programme's first procedure: the engagement's title and first objective. */
-export const firstProcedureDefaults = ({engagement, small, procedures}: EngagementFile) =>
+export const firstProcedureDefaults = ({engagement, small, procedures}: EngagementWithRelatedRecords) =>
   procedures.length === 0 ? {subject: engagement.title, purpose: small.objective[0]?.words} : {}
 
 /** Whether two procedures have the same subject and description. */

@@ -3,21 +3,25 @@
 import {can, type Deps, type Translate} from '#core'
 import {forbidden, orNotFound} from '#lib'
 import {type Crumb, type Ctx, getPageReader, idParam, type PageReaderWithActor} from '#web'
-import {type EngagementRow, visibleEngagement} from '../engagement/engagement.store.ts'
+import {type EngagementRow, findVisibleEngagement} from '../engagement/engagement.store.ts'
 import {engagementPath, engagementsPath, isEngagementOver} from '../engagement/engagement.ts'
-import {type EngagementFile, listTeamOnDate, readEngagementFile} from '../engagement/read-engagement.ts'
+import {
+  type EngagementWithRelatedRecords,
+  listTeamOnDate,
+  readEngagementWithRelatedRecords,
+} from '../engagement/read-engagement.ts'
 import {programmePath} from './procedure.ts'
 
 /** Loads the engagement named in the URL. Throws not-found if the user may not see it. */
 export async function loadRequestedEngagement(ctx: Ctx, deps: Deps): Promise<EngagementRow> {
-  return orNotFound(await visibleEngagement(deps.db, ctx.state.caller.ability, idParam(ctx)))
+  return orNotFound(await findVisibleEngagement(deps.db, ctx.state.caller.ability, idParam(ctx)))
 }
 
-export type EngagementWithDetails = {engagement: EngagementRow; file: EngagementFile}
+export type EngagementWithDetails = {engagement: EngagementRow; file: EngagementWithRelatedRecords}
 
 export async function loadEngagementWithDetails(ctx: Ctx, deps: Deps): Promise<EngagementWithDetails> {
   const engagement = await loadRequestedEngagement(ctx, deps)
-  return {engagement, file: await readEngagementFile(deps.db, engagement, deps.clock.today())}
+  return {engagement, file: await readEngagementWithRelatedRecords(deps.db, engagement, deps.clock.today())}
 }
 
 /**
@@ -25,7 +29,7 @@ export async function loadEngagementWithDetails(ctx: Ctx, deps: Deps): Promise<E
  * closed or cancelled. Matches the team check that the actions make.
  */
 export function canWorkOnEngagement(
-  {engagement, small}: EngagementFile,
+  {engagement, small}: EngagementWithRelatedRecords,
   {ability, actor, today}: PageReaderWithActor,
 ): boolean {
   if (isEngagementOver(engagement) || !can(ability, 'work', 'Engagement', engagement)) return false

@@ -7,7 +7,7 @@ import {lockEngagementForTeam, lockOpenEngagement} from '../engagement/engagemen
 import {engagements} from '../engagement/engagement.store.ts'
 import {hasReachedState, nextEngagementState} from '../engagement/engagement.ts'
 import {listEngagementBlockers} from '../engagement/gates.ts'
-import {type EngagementFile, readEngagementFile} from '../engagement/read-engagement.ts'
+import {type EngagementWithRelatedRecords, readEngagementWithRelatedRecords} from '../engagement/read-engagement.ts'
 import {advanceEngagement} from '../engagement/step.actions.ts'
 import type {EngagementTable, SignOffMethod, SignOffTable} from '../engagement/tables.ts'
 import {insertSignOff} from '../paper/sign-off.store.ts'
@@ -25,7 +25,7 @@ import {loadProgrammeReviewParams} from './review-people.ts'
 
 type Signature = Pick<SignOffTable, 'role' | 'checklist' | 'note'> & {way: SignOffMethod}
 
-const sign = (tx: Tx, file: EngagementFile, signature: Signature) =>
+const sign = (tx: Tx, file: EngagementWithRelatedRecords, signature: Signature) =>
   insertSignOff(tx, {
     engagementId: file.engagement.id,
     unitId: file.engagement.unitId,
@@ -44,7 +44,7 @@ export async function submitProgramme(tx: Tx, id: string): Promise<void> {
   const engagement = await lockEngagementForTeam(tx, id)
   if (hasReachedState(engagement, 'final-report')) throw conflict('programme.problem.reported')
   await assertAuditorIndependent(tx, engagement)
-  const file = await readEngagementFile(tx.db, engagement, tx.today)
+  const file = await readEngagementWithRelatedRecords(tx.db, engagement, tx.today)
   const state = programmeState(file)
   if (state === 'empty') throw conflict('programme.problem.empty')
   if (state === 'submitted' || state === 'approved') throw conflict('programme.problem.signedAlready')
@@ -94,7 +94,7 @@ export async function returnProgramme(tx: Tx, id: string, {note, content}: Progr
  */
 async function lockForReview(tx: Tx, id: string, content: string) {
   const engagement = await lockOpenEngagement(tx, id, 'review', null)
-  const file = await readEngagementFile(tx.db, engagement, tx.today)
+  const file = await readEngagementWithRelatedRecords(tx.db, engagement, tx.today)
   await assertAuditorIndependent(tx, engagement)
   const params = await loadProgrammeReviewParams(tx.db, file, tx.today)
   const method = requireReviewMethod(file, params, tx.actor.accountId)
@@ -109,7 +109,7 @@ async function lockForReview(tx: Tx, id: string, content: string) {
 export async function activateProgrammeIfReady(tx: Tx, {id}: Pick<EngagementTable, 'id'>): Promise<boolean> {
   const engagement = await engagements.locked(tx, id, null)
   if (nextEngagementState(engagement) !== 'programme-approved') return false
-  const file = await readEngagementFile(tx.db, engagement, tx.today)
+  const file = await readEngagementWithRelatedRecords(tx.db, engagement, tx.today)
   if (listEngagementBlockers('programme-approved', file, tx.today).length > 0) return false
   await advanceEngagement(tx, engagement, 'programme-approved', tx.today, {programmeApprovedOn: tx.today})
   return true

@@ -9,8 +9,8 @@ import {currentProgrammeContent, findProgrammeApproval, type SignableProgramme} 
 import {
   findAvailableReviewMethod,
   listReviewMethodStatuses,
+  type ReviewerEligibilityParams,
   type ReviewMethod,
-  type ReviewParams,
 } from './review-method.ts'
 
 /**
@@ -36,7 +36,7 @@ export function findProgrammeSubmission(signed: SignableProgramme): SignOffTable
  * Finds the sign-off that returned the work programme, with the reason. Returns undefined once a later version has been
  * signed.
  */
-export function findProgrammeReturn(signed: SignableProgramme): SignOffTable | undefined {
+export function findProgrammeReturnForRevision(signed: SignableProgramme): SignOffTable | undefined {
   const last = programmeSignOffs(signed).at(-1)
   return last?.role === 'returner' ? last : undefined
 }
@@ -61,7 +61,7 @@ export function programmeState(signed: SignableProgramme): ProgrammeState {
   if (signed.procedures.length === 0) return 'empty'
   if (findProgrammeApproval(signed)) return 'approved'
   if (findProgrammeSubmission(signed)) return 'submitted'
-  if (findProgrammeReturn(signed)?.content === currentProgrammeContent(signed)) return 'returned'
+  if (findProgrammeReturnForRevision(signed)?.content === currentProgrammeContent(signed)) return 'returned'
   return programmeSignOffs(signed).length > 0 ? 'changed' : 'draft'
 }
 
@@ -84,7 +84,7 @@ export const programmeFingerprint = (signed: Omit<SignableProgramme, 'signOffs'>
  */
 export function requireReviewMethod(
   signed: SignableProgramme,
-  params: ReviewParams,
+  params: ReviewerEligibilityParams,
   accountId: string | null,
 ): ReviewMethod {
   const state = programmeState(signed)

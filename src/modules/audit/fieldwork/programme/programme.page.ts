@@ -12,7 +12,7 @@ import {
 } from '../engagement/engagement.ts'
 import {engagementTabs} from '../engagement/engagement-tabs.page.ts'
 import {listEngagementBlockers} from '../engagement/gates.ts'
-import type {EngagementFile} from '../engagement/read-engagement.ts'
+import type {EngagementWithRelatedRecords} from '../engagement/read-engagement.ts'
 import type {AuditProcedureTable} from '../engagement/tables.ts'
 import {matrixPath} from '../matrix/matrix.ts'
 import {matrixRowLink} from '../matrix/matrix-text.ts'
@@ -30,16 +30,16 @@ import {procedureLibraryPath} from './procedure-template.ts'
 import {currentProgrammeContent} from './programme.ts'
 import {canWorkOnEngagement, crumbsToEngagement, type EngagementWithDetails} from './programme-loaders.ts'
 import {
-  findProgrammeReturn,
+  findProgrammeReturnForRevision,
   type ProgrammeState,
   programmePreparerIds,
   programmeSignOffs,
   programmeState,
 } from './programme-review.ts'
-import {findAvailableReviewMethod, listReviewMethodStatuses, type ReviewParams} from './review-method.ts'
+import {findAvailableReviewMethod, listReviewMethodStatuses, type ReviewerEligibilityParams} from './review-method.ts'
 
 /** Lists the work programme's signatures, latest first, each marked with whether it is valid for the current text. */
-function buildSignatureRows(file: EngagementFile, t: Translate) {
+function buildSignatureRows(file: EngagementWithRelatedRecords, t: Translate) {
   const content = currentProgrammeContent(file)
   return programmeSignOffs(file)
     .map((each) => ({
@@ -78,7 +78,7 @@ export const programmeStateBadge = (state: ProgrammeState, t: Translate) => ({
 })
 
 type ProgrammePageData = EngagementWithDetails & {
-  asked: ReviewParams
+  asked: ReviewerEligibilityParams
   earlier: (EarlierEngagement & {procedures: AuditProcedureTable[]; period: RemainingWorkPeriod | null}) | null
 }
 
@@ -151,7 +151,7 @@ const methodRow = ({way, open, reason}: ReturnType<typeof listReviewMethodStatus
  * Whether an approved work programme can now be put into effect. The last unmet precondition may have been resolved on
  * another page.
  */
-const canTakeEffect = (file: EngagementFile, {today}: PageReaderWithActor): boolean =>
+const canTakeEffect = (file: EngagementWithRelatedRecords, {today}: PageReaderWithActor): boolean =>
   nextEngagementState(file.engagement) === 'programme-approved' &&
   listEngagementBlockers('programme-approved', file, today).length === 0
 
@@ -160,11 +160,11 @@ const canTakeEffect = (file: EngagementFile, {today}: PageReaderWithActor): bool
  * the programme changed after signing, or if it is signed but not yet in effect.
  */
 export function buildProgrammeApprovalNotice(
-  file: EngagementFile,
+  file: EngagementWithRelatedRecords,
   {today, t}: Pick<PageReaderWithActor, 'today' | 't'>,
 ) {
   const state = programmeState(file)
-  const sentBack = state === 'approved' ? undefined : findProgrammeReturn(file)
+  const sentBack = state === 'approved' ? undefined : findProgrammeReturnForRevision(file)
   if (sentBack) {
     const title = t('programme.sentBack', {name: sentBack.name, day: sentBack.signedOn})
     return callout('attention', title, sentBack.note)
@@ -181,7 +181,7 @@ export function buildProgrammeApprovalNotice(
  * The engagement file and the user's permissions for a procedure's row: to edit it (`edits`), save it to the library
  * (`keeps`) and create working papers (`writes`).
  */
-type ProcedureRowContext = {file: EngagementFile; edits: boolean; keeps: boolean; writes: boolean}
+type ProcedureRowContext = {file: EngagementWithRelatedRecords; edits: boolean; keeps: boolean; writes: boolean}
 
 function buildProcedureRow(
   row: AuditProcedureTable,

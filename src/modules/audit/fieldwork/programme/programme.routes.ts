@@ -19,7 +19,7 @@ import {
 import {listTeamOnDate} from '../engagement/read-engagement.ts'
 import {assertNotApiToken, signCheckbox} from '../stage/sign-checkbox.ts'
 import {affirmIndependence, findPendingIndependenceAffirmation, independenceCheckbox} from '../team/team.actions.ts'
-import {copyProceduresPage, libraryProcedureOptions, maxOfferedProcedures} from './library.page.ts'
+import {copyProceduresPage, libraryProcedureOptions, maxLibraryProceduresShown} from './library.page.ts'
 import * as act from './procedure.actions.ts'
 import {procedureFields} from './procedure.fields.ts'
 import {findEarlierProgramme, loadRemainingWorkPeriod} from './procedure.store.ts'
@@ -242,7 +242,10 @@ async function loadOfferedTemplates(ctx: Ctx, {db}: Deps) {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'read', 'ProcedureTemplate')) throw forbidden()
   const filter = {...readLibraryFilter(ctx.query), withdrawn: false}
-  return {filter, rows: await listProcedureTemplates(db, ability, filter, {after: null, limit: maxOfferedProcedures})}
+  return {
+    filter,
+    rows: await listProcedureTemplates(db, ability, filter, {after: null, limit: maxLibraryProceduresShown}),
+  }
 }
 
 /**

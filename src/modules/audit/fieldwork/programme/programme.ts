@@ -1,8 +1,8 @@
 // The work programme: what its signatures cover, and whether they are valid for the present text.
 
 import {z} from 'zod'
-import {frozenJsonReader} from '#lib'
-import type {EngagementFile} from '../engagement/read-engagement.ts'
+import {createImmutableJsonReader} from '#lib'
+import type {EngagementWithRelatedRecords} from '../engagement/read-engagement.ts'
 import type {AuditProcedureTable, SignOffTable} from '../engagement/tables.ts'
 import {getMatrixContentForSignOff, type MatrixRow} from '../matrix/matrix.ts'
 
@@ -11,7 +11,10 @@ import {getMatrixContentForSignOff, type MatrixRow} from '../matrix/matrix.ts'
  * dates are excluded, so they may change later. Without a matrix, the content is just the list of procedures, to match
  * existing signatures.
  */
-export function programmeContent(all: readonly AuditProcedureTable[], matrix: readonly MatrixRow[] = []): string {
+export function serialiseProgrammeForSignature(
+  all: readonly AuditProcedureTable[],
+  matrix: readonly MatrixRow[] = [],
+): string {
   const procedures = all.map(({id, subject, purpose, what, population, sample}) => ({
     id,
     subject,
@@ -25,17 +28,17 @@ export function programmeContent(all: readonly AuditProcedureTable[], matrix: re
 
 const signedRowsSchema = z.array(z.looseObject({id: z.string()}))
 
-/** Reads what `programmeContent` wrote. The rows are only compared as text, so their other fields are not checked. */
-export const readSignedProgramme = frozenJsonReader(
+/** Reads what `serialiseProgrammeForSignature` wrote. The rows are only compared as text, so their other fields are not checked. */
+export const readSignedProgramme = createImmutableJsonReader(
   'signed programme',
   z.union([signedRowsSchema, z.object({procedures: signedRowsSchema, matrix: signedRowsSchema})]),
 )
 
-export type SignableProgramme = Pick<EngagementFile, 'procedures' | 'signOffs'> &
-  Partial<Pick<EngagementFile, 'matrix'>>
+export type SignableProgramme = Pick<EngagementWithRelatedRecords, 'procedures' | 'signOffs'> &
+  Partial<Pick<EngagementWithRelatedRecords, 'matrix'>>
 
 export const currentProgrammeContent = ({procedures, matrix}: Omit<SignableProgramme, 'signOffs'>): string =>
-  programmeContent(procedures, matrix)
+  serialiseProgrammeForSignature(procedures, matrix)
 
 const listApprovals = ({signOffs}: SignableProgramme): SignOffTable[] =>
   signOffs.filter(({subject, role}) => subject === 'programme' && role === 'reviewer')

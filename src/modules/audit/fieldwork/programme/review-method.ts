@@ -9,7 +9,7 @@ export type ReviewMethod = Exclude<SignOffMethod, 'own' | 'paper'>
 /** A user who can sign: the account, and the official linked to it, if any. */
 export type Signer = {accountId: string; officialId: string | null}
 
-export type ReviewParams = {
+export type ReviewerEligibilityParams = {
   /** The unit's auditors who are in service on the day and can sign. */
   auditors: readonly Signer[]
   /** The account ids and official ids of everyone who helped to prepare the work. */
@@ -35,14 +35,14 @@ export type ReviewMethodStatus = {way: ReviewMethod; open: boolean; reason: Mess
  * service helped to prepare the work (as in a one-auditor unit) and there is no peer. A review is therefore always
  * possible, if necessary by waiting or appointing a peer.
  */
-export function listReviewMethodStatuses(params: ReviewParams): ReviewMethodStatus[] {
+export function listReviewMethodStatuses(params: ReviewerEligibilityParams): ReviewMethodStatus[] {
   if (params.preparedOn === null) return methods.map((method) => unavailableMethod(method, 'notPrepared'))
   return [colleagueReviewStatus(params), peerReviewStatus(params), selfCheckStatus(params, params.preparedOn)]
 }
 
 const methods: readonly ReviewMethod[] = ['colleague', 'peer', 'second-look']
 
-function colleagueReviewStatus(params: ReviewParams): ReviewMethodStatus {
+function colleagueReviewStatus(params: ReviewerEligibilityParams): ReviewMethodStatus {
   const count = eligibleColleagues(params).length
   if (count > 0) return availableMethod('colleague', 'colleague', {count})
   if (params.withoutAccount) return unavailableMethod('colleague', 'withoutAccount', {count: params.withoutAccount})
@@ -50,12 +50,12 @@ function colleagueReviewStatus(params: ReviewParams): ReviewMethodStatus {
   return unavailableMethod('colleague', params.auditors.length > 1 ? 'allPrepared' : 'singleAuditor')
 }
 
-function peerReviewStatus(params: ReviewParams): ReviewMethodStatus {
+function peerReviewStatus(params: ReviewerEligibilityParams): ReviewMethodStatus {
   const count = eligiblePeers(params).length
   return count > 0 ? availableMethod('peer', 'peer', {count}) : unavailableMethod('peer', 'noPeer')
 }
 
-function selfCheckStatus(params: ReviewParams, preparedOn: Day): ReviewMethodStatus {
+function selfCheckStatus(params: ReviewerEligibilityParams, preparedOn: Day): ReviewMethodStatus {
   const method = 'second-look'
   if (eligibleColleagues(params).length > 0) return unavailableMethod(method, 'colleagueThere')
   if (eligiblePeers(params).length > 0) return unavailableMethod(method, 'peerThere')
@@ -67,7 +67,10 @@ function selfCheckStatus(params: ReviewParams, preparedOn: Day): ReviewMethodSta
 }
 
 /** Returns the review method available to this account, or null if there is none. */
-export function findAvailableReviewMethod(params: ReviewParams, accountId: string | null): ReviewMethod | null {
+export function findAvailableReviewMethod(
+  params: ReviewerEligibilityParams,
+  accountId: string | null,
+): ReviewMethod | null {
   const open = (method: ReviewMethod) =>
     listReviewMethodStatuses(params).some((found) => found.way === method && found.open)
   const among = (some: readonly {accountId: string}[]) => some.some((each) => each.accountId === accountId)
@@ -80,16 +83,16 @@ export function findAvailableReviewMethod(params: ReviewParams, accountId: strin
  * Whether the account is eligible to review: an auditor of the unit or a peer reviewer who did not help to prepare the
  * work.
  */
-export const isReviewer = (params: ReviewParams, accountId: string | null): boolean =>
+export const isReviewer = (params: ReviewerEligibilityParams, accountId: string | null): boolean =>
   [...eligibleColleagues(params), ...eligiblePeers(params)].some((each) => each.accountId === accountId)
 
-const eligibleColleagues = ({auditors, preparerIds}: ReviewParams): Signer[] =>
+const eligibleColleagues = ({auditors, preparerIds}: ReviewerEligibilityParams): Signer[] =>
   auditors.filter(
     ({accountId, officialId}) =>
       !preparerIds.includes(accountId) && (officialId === null || !preparerIds.includes(officialId)),
   )
 
-const eligiblePeers = ({peers, auditors, preparerIds}: ReviewParams) =>
+const eligiblePeers = ({peers, auditors, preparerIds}: ReviewerEligibilityParams) =>
   peers.filter(
     ({accountId}) => !preparerIds.includes(accountId) && !auditors.some((each) => each.accountId === accountId),
   )

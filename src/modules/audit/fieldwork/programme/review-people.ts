@@ -2,17 +2,21 @@
 import type {Reader} from '#core'
 import {readSetting} from '#services/settings'
 import type {Day} from '#thai'
-import type {EngagementFile} from '../engagement/read-engagement.ts'
+import type {EngagementWithRelatedRecords} from '../engagement/read-engagement.ts'
 import {listActivePeerReviewers, listAuditUnitSigners, listLinkedOfficialIds} from '../paper/signer.store.ts'
 import {listImpairments} from '../team/impairment.store.ts'
 import {findProgrammeSubmission, programmePreparerIds} from './programme-review.ts'
-import type {ReviewParams} from './review-method.ts'
+import type {ReviewerEligibilityParams} from './review-method.ts'
 
 /**
  * Loads the data that decides who may review a work programme, with a constant number of queries. Auditors whose
  * objectivity is impaired in this engagement are left out.
  */
-export async function loadProgrammeReviewParams(db: Reader, file: EngagementFile, today: Day): Promise<ReviewParams> {
+export async function loadProgrammeReviewParams(
+  db: Reader,
+  file: EngagementWithRelatedRecords,
+  today: Day,
+): Promise<ReviewerEligibilityParams> {
   const {engagement} = file
   const authorIds = programmePreparerIds(file)
   const {signers: all, withoutAccount} = await listAuditUnitSigners(db, engagement.unitId, today)

@@ -1,10 +1,10 @@
 // The letter that sends the agencies the report, with what the governor has ordered.
 import type {Deps, Reader} from '#core'
 import {
+  buildLabelledDocumentBlocks,
   buildMemorandumModel,
   findOfficeHolderName,
   formatOfficePosition,
-  labelledBlocks,
   listDecisionSteps,
   listEligibleSigners,
   listRecordDecisions,
@@ -17,7 +17,7 @@ import {
   readSignatureLines,
 } from '#services/documents'
 import {type Day, isSameName} from '#thai'
-import {longDay} from '../../follow-up/finding/finding.paper.ts'
+import {formatLongDateOrDash} from '../../follow-up/finding/finding.paper.ts'
 import {listEngagementFindings} from '../../follow-up/finding/finding.store.ts'
 import {buildEngagementEventSubject, requireEngagementAuthor} from '../engagement/authorship.ts'
 import {type EngagementRow, engagementById} from '../engagement/engagement.store.ts'
@@ -84,7 +84,7 @@ export const coveringLetter: DocumentTemplate = {
       required: {
         ผลการพิจารณา: [
           ...(await buildReportOrdersSection(db, engagement, orders, await listEngagementFindings(db, id))),
-          ...labelledBlocks(hasOrders ? 'ข้อสั่งการเพิ่มเติม' : 'ความเห็น', report.governorWords),
+          ...buildLabelledDocumentBlocks(hasOrders ? 'ข้อสั่งการเพิ่มเติม' : 'ความเห็น', report.governorWords),
         ],
       },
       optional: {
@@ -94,7 +94,7 @@ export const coveringLetter: DocumentTemplate = {
         เรื่อง: engagement.title,
         หน่วยรับตรวจ: engagement.agencyName,
         ผู้พิจารณารายงาน: signer,
-        วันที่พิจารณา: longDay(decision.closedOn),
+        วันที่พิจารณา: formatLongDateOrDash(decision.closedOn),
       },
     })
     const sheet = buildMemorandumModel({

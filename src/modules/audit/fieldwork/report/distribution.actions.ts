@@ -1,6 +1,6 @@
 import type {Deps, ReasonOnlyInput, Tx} from '#core'
 import {conflict, invalid, invalidField, type Problem} from '#lib'
-import {archiveIssuedDocument, attachSignedOriginal, type OriginalInput} from '#services/documents'
+import {archiveIssuedDocument, attachSignedOriginal, type SignedOriginalScanInput} from '#services/documents'
 import {buildEngagementEventSubject} from '../engagement/authorship.ts'
 import {engagements} from '../engagement/engagement.store.ts'
 import {isEngagementOver} from '../engagement/engagement.ts'
@@ -12,8 +12,8 @@ import {
   findAutomaticDistributionEntry,
   type IssuedDocumentKind,
 } from './distribution.ts'
-import type {NewDistribution} from './report.fields.ts'
-import {distributions, listDistributions} from './report.store.ts'
+import type {ReportDistributionInput} from './report.fields.ts'
+import {auditDocumentDistributions, listDistributions} from './report.store.ts'
 
 const maxRecipientLength = 240
 
@@ -27,7 +27,7 @@ export async function recordDistribution(
   deps: Deps,
   id: string,
   documentKind: IssuedDocumentKind,
-  input: NewDistribution & OriginalInput,
+  input: ReportDistributionInput & SignedOriginalScanInput,
 ): Promise<void> {
   const engagement = await engagements.lockForUpdate(tx, id, 'work', null)
   await requireTeamMember(tx, engagement)
@@ -55,7 +55,7 @@ export async function recordDistribution(
   if (problems.length > 0) throw invalid(problems)
   const {letter, sentOn, way} = input
   const before = await findReportSentToAgency(tx.db, id)
-  await distributions.insertAll(
+  await auditDocumentDistributions.insertAll(
     tx,
     recipients.map((recipient) => ({engagementId: id, paper: documentKind, recipient, letter, sentOn, way})),
   )
@@ -77,7 +77,7 @@ export async function recordDistribution(
  * Removes an entry from the distribution list.
  * @throws Refusal not-found, forbidden; conflict: the entry was created by issuing the notice or the draft report
  */
-export const distributionWithdrawal = distributions.withdrawal({
+export const distributionWithdrawal = auditDocumentDistributions.withdrawal({
   async parent(tx, id) {
     const engagement = await engagements.lockForUpdate(tx, id, 'work', null)
     await requireTeamMember(tx, engagement)
@@ -88,7 +88,7 @@ export const distributionWithdrawal = distributions.withdrawal({
     if (findAutomaticDistributionEntry(await listDistributions(tx.db, parent.id), entry.paper)?.id === entry.id)
       throw conflict('auditCorrection.problem.ofStep')
     const before = await findReportSentToAgency(tx.db, parent.id)
-    await distributions.remove(tx, entry, 'distribution-withdrawn', {unitId: parent.unitId, reason})
+    await auditDocumentDistributions.remove(tx, entry, 'distribution-withdrawn', {unitId: parent.unitId, reason})
     await archiveLetter(tx, deps, parent.id, before?.id)
   },
 })

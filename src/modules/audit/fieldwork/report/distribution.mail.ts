@@ -3,13 +3,13 @@
 import {can, canSome, type Deps, translator} from '#core'
 import {type DispatchSource, listRecipientsByRole, type OutgoingDocument} from '#services/dispatch'
 import {findLastEditionNumber, loadIssuedEnclosure} from '#services/documents'
-import {noticesPath} from '../../follow-up/auditee/notice.ts'
-import {engagements, visibleEngagement} from '../engagement/engagement.store.ts'
+import {agencyAuditsPath} from '../../follow-up/auditee/notice.ts'
+import {engagements, findVisibleEngagement} from '../engagement/engagement.store.ts'
 import {engagementPath} from '../engagement/engagement.ts'
 import {isTeamMember} from '../team/team.store.ts'
 import {coveringLetter, findReportSentToAgency} from './covering-letter.paper.ts'
 import {documentIssueDate} from './distribution.ts'
-import {distributions, listDistributions} from './report.store.ts'
+import {auditDocumentDistributions, listDistributions} from './report.store.ts'
 import {engagementReportApprovalKey} from './report.ts'
 
 const thai = translator('th')
@@ -30,7 +30,7 @@ const numberedLetter = async (deps: Deps, id: string) =>
 export const auditDocumentEmailSource: DispatchSource = {
   async papers(deps, {ability, actor}, id) {
     const {db, clock} = deps
-    const row = canSome(ability, 'work', 'Engagement') ? await visibleEngagement(db, ability, id) : undefined
+    const row = canSome(ability, 'work', 'Engagement') ? await findVisibleEngagement(db, ability, id) : undefined
     if (!row || row.state === 'cancelled' || !can(ability, 'work', 'Engagement', row)) return []
     if (!can(ability, 'lead', 'Engagement', row) && !(await isTeamMember(db, id, actor.officialId, clock.today())))
       return []
@@ -50,7 +50,7 @@ export const auditDocumentEmailSource: DispatchSource = {
             ...(name === 'report' ? await numberedLetter(deps, id) : []),
             await loadIssuedEnclosure(deps, kind, id, {withSeal: name === 'report'}),
           ],
-          href: noticesPath,
+          href: agencyAuditsPath,
         }),
       }
     })
@@ -63,7 +63,7 @@ export const auditDocumentEmailSource: DispatchSource = {
     const engagement = await engagements.locked(tx, id, null)
     const letter = (await listDistributions(tx.db, id)).find((row) => row.paper === paper)?.letter ?? '-'
     const channel = 'e-mail'
-    await distributions.insertAll(
+    await auditDocumentDistributions.insertAll(
       tx,
       recipients.map((recipient) => ({engagementId: id, paper, recipient, letter, sentOn, way: channel})),
     )

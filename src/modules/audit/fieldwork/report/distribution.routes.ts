@@ -12,15 +12,15 @@ import {readSetting} from '#services/settings'
 import {formatDay} from '#thai'
 import {
   type Ctx,
+  createChildEntryLoader,
   formGroup,
   getPageReader,
-  loadEntry,
-  type PageReader,
+  type PageViewerContext,
   pageHead,
   type Routes,
   withdrawalForm,
 } from '#web'
-import {officeValueOptions} from '../../follow-up/finding/finding.fields.ts'
+import {buildOfficeDefinedOptions} from '../../follow-up/finding/finding.fields.ts'
 import {isReportedOnPaper} from '../engagement/at-report.ts'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
 import {engagementsPath, isEngagementOver} from '../engagement/engagement.ts'
@@ -60,7 +60,7 @@ export function distributionRoutes(router: Routes, deps: Deps): void {
       {label: t('distribution.title'), href: distributionPath(engagement.id)},
     ],
   })
-  const loadDistribution = loadEntry(deps, (ctx) => documentToSend(ctx, deps), listDistributions, 'entry')
+  const loadDistribution = createChildEntryLoader(deps, (ctx) => documentToSend(ctx, deps), listDistributions, 'entry')
   form('withdrawal', {
     path: `${distributionRoute}/:paper/:entry/mistake`,
     load: loadDistribution,
@@ -80,7 +80,7 @@ export function distributionRoutes(router: Routes, deps: Deps): void {
       numbersLetter
         ? listDuplicateRegistryNumberQuestions(deps.db, letter, sentOn, {kind: coveringLetter.name, subjectId: id})
         : [],
-    widgets: ({usual}) => ({recipients: usual.length > 0 ? {options: officeValueOptions(usual)} : null}),
+    widgets: ({usual}) => ({recipients: usual.length > 0 ? {options: buildOfficeDefinedOptions(usual)} : null}),
     async values({engagement, paper, usual}) {
       const sent = (await listDistributions(deps.db, engagement.id)).filter((row) => row.paper === paper)
       const received = sent.map(({recipient}) => recipient)
@@ -159,7 +159,7 @@ const notYetReceived = (named: readonly string[], received: readonly string[]): 
   named.filter((name) => !received.some((recipient) => recipient.startsWith(name)))
 
 /** Builds the page of an engagement's distribution list (`/audit/engagements/:id/distribution`). */
-function distributionPage({engagement, rows, usual}: DistributionPageData, {ability, lang, t}: PageReader) {
+function distributionPage({engagement, rows, usual}: DistributionPageData, {ability, lang, t}: PageViewerContext) {
   const path = distributionPath(engagement.id)
   const works = can(ability, 'work', 'Engagement', engagement) && engagement.state !== 'cancelled'
   const documents = issuedDocumentKinds.map((documentKind) => {

@@ -12,7 +12,7 @@ import type {FindingTable} from '../../follow-up/finding/tables.ts'
 import {lockOpenEngagement} from '../engagement/engagement.actions.ts'
 import {calculateOrderEffectOnFinding, effectiveOrderDueDate} from './order.ts'
 import type {GovernorDueDateInput} from './report.fields.ts'
-import {listEngagementReports, listReportOrders, reportOrders} from './report.store.ts'
+import {listEngagementReports, listReportOrders, ordersOnAuditReports} from './report.store.ts'
 import {isOrderAboutFinding, isReportDecided} from './report.ts'
 
 /**
@@ -68,14 +68,14 @@ export async function recordGovernorDueDate(
   const [report] = await listEngagementReports(tx.db, id)
   const decision = (await listRecordDecisions(tx.db, 'Engagement', id)).find((each) => each.id === report?.decisionId)
   if (report?.state !== 'ordered' || !decision?.closedOn) throw conflict('report.problem.notOrdered')
-  const order = await reportOrders.locked(tx, orderId, null, {reportId: report.id})
+  const order = await ordersOnAuditReports.locked(tx, orderId, null, {reportId: report.id})
   if (writtenDay && writtenDay < decision.closedOn)
     throw invalidField('writtenDay', 'report.problem.beforeSigned', {day: decision.closedOn})
   if (writtenDay === order.writtenDay) return
   const day = writtenDay ?? order.byWhen
   const isLater = !day || [order.byWhen, effectiveOrderDueDate(order)].some((before) => day > (before ?? ''))
   const event = {subjectId: id, unitId, reason, ...(isLater && {alert: {key: 'report.writtenDay.alert'}})}
-  await reportOrders.change(tx, order, {writtenDay}, 'order-day-recorded', event)
+  await ordersOnAuditReports.change(tx, order, {writtenDay}, 'order-day-recorded', event)
   const open = (await listEngagementFindings(tx.db, id)).filter(
     (finding) => isFindingInFollowUp(finding) && isOrderAboutFinding(order, finding),
   )

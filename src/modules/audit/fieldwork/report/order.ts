@@ -10,11 +10,12 @@ import {
   isFindingInFollowUp,
   isGovernorOrderEntry,
 } from '../../follow-up/finding/follow-up/follow-up.ts'
-import type {FindingTable, ReportOrderTable} from '../../follow-up/finding/tables.ts'
+import type {FindingTable, ProposedAgencyOrderTable} from '../../follow-up/finding/tables.ts'
 import type {ReportOrderRow} from './report.store.ts'
 import {isOrderAboutFinding} from './report.ts'
 
-export const effectiveOrderDueDate = ({writtenDay, byWhen}: ReportOrderTable): Day | null => writtenDay ?? byWhen
+export const effectiveOrderDueDate = ({writtenDay, byWhen}: ProposedAgencyOrderTable): Day | null =>
+  writtenDay ?? byWhen
 
 /**
  * Calculates how signing these orders on `onDay` changes a finding's due date. Returns null if the orders do not affect

@@ -1,7 +1,13 @@
 // The text of the report, built from the records of the engagement. Always in Thai.
 
 import {type Reader, translator} from '#core'
-import {type DocumentBlock, documentCell, headingBlock, labelledBlocks, numericCell} from '#services/approvals'
+import {
+  buildLabelledDocumentBlocks,
+  type DocumentBlock,
+  documentCell,
+  headingBlock,
+  numericCell,
+} from '#services/approvals'
 import {buildBodyFromStandardWording} from '#services/documents'
 import {type Day, formatBaht, formatNumber, parseTextIntoBlocks} from '#thai'
 import {parseResultSummary} from '../../analytics/analysis/result.ts'
@@ -15,18 +21,18 @@ import {listConfirmedResponses} from '../../follow-up/finding/answer/answer.stor
 import {calculateFindingBalance} from '../../follow-up/finding/balance.ts'
 import {listIssuedFindingEditions} from '../../follow-up/finding/edition/edition.store.ts'
 import {findingAmendmentBlocks, withdrawnFindingBlocks} from '../../follow-up/finding/edition/edition.text.ts'
-import {findingBlocks, longDay} from '../../follow-up/finding/finding.paper.ts'
+import {findingBlocks, formatLongDateOrDash} from '../../follow-up/finding/finding.paper.ts'
 import {type FindingRow, listEngagementFindings} from '../../follow-up/finding/finding.store.ts'
-import {findingMoneyParts} from '../../follow-up/finding/finding.ts'
+import {findingAmountFieldNames} from '../../follow-up/finding/finding.ts'
 import {findApprovedPlanItem} from '../../planning/plan/annual-audit-plan.store.ts'
 import type {EngagementReportTable} from '../../tables.ts'
 import {engagementById} from '../engagement/engagement.store.ts'
 import {formatAuditWorkPhrase, isConsulting} from '../engagement/engagement.ts'
-import {type EngagementFile, listMembershipsBegunBy} from '../engagement/read-engagement.ts'
+import {type EngagementWithRelatedRecords, listMembershipsBegunBy} from '../engagement/read-engagement.ts'
 import type {EngagementTable} from '../engagement/tables.ts'
 import {buildControlGapReportSection} from '../matrix/matrix.paper.ts'
 import {parseStoredSample} from '../paper/sample.ts'
-import {parseAttachedResults} from '../paper/working-paper.ts'
+import {parseAttachedLedgerResults} from '../paper/working-paper.ts'
 import {addFindingStatusToOrders, calculateOrderEffectOnFinding} from './order.ts'
 import {listLedgerSamples, listReportOrders, listWorkingPaperSamples, type ReportOrderRow} from './report.store.ts'
 import {engagementReportApprovalKey} from './report.ts'
@@ -50,7 +56,12 @@ const defaultReportWording = `
  * Builds the report's body from the current records. Due dates are shown as they would be if the report were signed on
  * the date `on`.
  */
-export async function buildEngagementReportBody(db: Reader, file: EngagementFile, report: Report, on: Day | null) {
+export async function buildEngagementReportBody(
+  db: Reader,
+  file: EngagementWithRelatedRecords,
+  report: Report,
+  on: Day | null,
+) {
   const {engagement} = file
   const agency = (await engagementById(db, engagement.id))?.agencyName ?? ''
   if (isConsulting(engagement)) return adviceBody(file, agency, report, on)
@@ -123,9 +134,9 @@ export async function buildAuditOriginParagraph(db: Reader, engagement: Engageme
         'งานนอกแผนการตรวจสอบ',
         specialLetter && `ตามหนังสือหรือคำสั่งที่ ${specialLetter}`,
         specialReason,
-        specialDueOn && `กำหนดให้รายงานผลภายในวันที่ ${longDay(specialDueOn)}`,
+        specialDueOn && `กำหนดให้รายงานผลภายในวันที่ ${formatLongDateOrDash(specialDueOn)}`,
       ]
-  return labelledBlocks('ที่มา', parts.filter(Boolean).join(' '))
+  return buildLabelledDocumentBlocks('ที่มา', parts.filter(Boolean).join(' '))
 }
 
 /**
@@ -133,7 +144,7 @@ export async function buildAuditOriginParagraph(db: Reader, engagement: Engageme
  * with the submitted report to detect changes. Agency responses are excluded, so that a late response cannot delay the
  * governor's decision.
  */
-export const buildEditableReportSections = (file: EngagementFile): DocumentBlock[] => [
+export const buildEditableReportSections = (file: EngagementWithRelatedRecords): DocumentBlock[] => [
   ...parseTextIntoBlocks(file.engagement.scope),
   ...(isConsulting(file.engagement)
     ? parseTextIntoBlocks(file.engagement.answer)
@@ -154,7 +165,12 @@ const defaultAdviceWording = `
   {คำปรึกษา}
   จึงเรียนมาเพื่อโปรดทราบ`
 
-const adviceBody = ({engagement, small}: EngagementFile, agency: string, {summary}: Report, on: Day | null) =>
+const adviceBody = (
+  {engagement, small}: EngagementWithRelatedRecords,
+  agency: string,
+  {summary}: Report,
+  on: Day | null,
+) =>
   buildBodyFromStandardWording({
     kind: 'consulting-report',
     unitId: engagement.unitId,
@@ -176,20 +192,26 @@ const adviceBody = ({engagement, small}: EngagementFile, agency: string, {summar
     optional: {
       ผู้ขอรับคำปรึกษา: engagement.askedBy ?? 'หน่วยรับบริการ',
       เรื่องที่ขอรับคำปรึกษา: engagement.title,
-      วันที่ขอ: engagement.askedOn ? `เมื่อวันที่ ${longDay(engagement.askedOn)}` : '',
+      วันที่ขอ: engagement.askedOn ? `เมื่อวันที่ ${formatLongDateOrDash(engagement.askedOn)}` : '',
     },
   })
 
 /**
  * Builds the overall conclusion. It is omitted if it only repeats the conclusion on the engagement's single objective.
  */
-function conclusionBlocks({engagement: {conclusion}, small: {objective}}: EngagementFile): DocumentBlock[] {
+function conclusionBlocks({
+  engagement: {conclusion},
+  small: {objective},
+}: EngagementWithRelatedRecords): DocumentBlock[] {
   const isRepeated = objective.length === 1 && objective[0]?.more === conclusion
   return conclusion && !isRepeated ? [headingBlock('สรุปผลโดยรวม'), ...parseTextIntoBlocks(conclusion)] : []
 }
 
 /** Formats the team's names, lead first. Omits members who left before fieldwork began or joined after the report. */
-function teamNames({engagement, small}: Pick<EngagementFile, 'engagement' | 'small'>, on: Day | null): string {
+function teamNames(
+  {engagement, small}: Pick<EngagementWithRelatedRecords, 'engagement' | 'small'>,
+  on: Day | null,
+): string {
   const day = engagement.reportSubmittedOn ?? on
   const members = listMembershipsBegunBy(small, day).filter(
     ({fromDay, toDay}) => toDay === null || (toDay >= (fromDay ?? '') && toDay >= (engagement.startedOn ?? '')),
@@ -215,8 +237,11 @@ function overviewBlocks(findings: readonly FindingRow[]): DocumentBlock[] {
 
 const typeAndDateRows = (engagement: EngagementTable) => [
   {label: 'ประเภทการตรวจสอบ', value: t(`audit.kind.${engagement.kind}`)},
-  {label: 'ปฏิบัติงาน', value: `${longDay(engagement.startedOn)} ถึง ${longDay(engagement.fieldworkEndedOn)}`},
-  {label: 'แจ้งร่างรายงานเมื่อ', value: longDay(engagement.draftIssuedOn)},
+  {
+    label: 'ปฏิบัติงาน',
+    value: `${formatLongDateOrDash(engagement.startedOn)} ถึง ${formatLongDateOrDash(engagement.fieldworkEndedOn)}`,
+  },
+  {label: 'แจ้งร่างรายงานเมื่อ', value: formatLongDateOrDash(engagement.draftIssuedOn)},
 ]
 
 const buildFactRows = (engagement: EngagementTable, report: Report, findings: readonly FindingRow[]) => [
@@ -225,7 +250,7 @@ const buildFactRows = (engagement: EngagementTable, report: Report, findings: re
   {label: 'ข้อตรวจพบ', value: `${findings.length} ข้อ`},
 ]
 
-function objectiveBlocks({small}: EngagementFile): DocumentBlock[] {
+function objectiveBlocks({small}: EngagementWithRelatedRecords): DocumentBlock[] {
   if (small.objective.length === 0) return []
   const rows = [...small.objective]
     .sort((a, b) => (a.amount ?? 0) - (b.amount ?? 0))
@@ -245,7 +270,7 @@ const moneyHeads = {
 
 function totalBlocks(findings: readonly FindingRow[]): DocumentBlock[] {
   // Omit a column if no finding records that amount, so that an unknown amount is not shown as zero.
-  const parts = findingMoneyParts.filter((part) => findings.some((row) => row[part] !== null))
+  const parts = findingAmountFieldNames.filter((part) => findings.some((row) => row[part] !== null))
   const sums = parts.map((part) => findings.reduce((sum, row) => sum + (row[part] ?? 0), 0))
   if (sums.every((sum) => sum === 0)) return []
   return [
@@ -272,9 +297,12 @@ export async function buildReportOrdersSection(
   return (await addFindingStatusToOrders(db, orders, findings)).flatMap(
     ({number, agencyName, what, day, about, isDone}) => {
       const typed = what.replace(/^(.*)\n(?=\(ผู้รับผิดชอบ)/, '$1 ')
-      const end = [day && `ภายในวันที่ ${longDay(day)}`, about && `(${about})`].filter(Boolean).join(' ')
+      const end = [day && `ภายในวันที่ ${formatLongDateOrDash(day)}`, about && `(${about})`].filter(Boolean).join(' ')
       const whole = [typed, end].join(typed.includes('\n') ? '\n\n' : ' ').trimEnd()
-      return labelledBlocks(namesAgency ? `ข้อ ${number} ${agencyName}` : `ข้อ ${number}`, isDone ? about : whole)
+      return buildLabelledDocumentBlocks(
+        namesAgency ? `ข้อ ${number} ${agencyName}` : `ข้อ ${number}`,
+        isDone ? about : whole,
+      )
     },
   )
 }
@@ -296,11 +324,11 @@ export async function buildReportSamplingSection(db: Reader, engagementId: strin
           documentCell(t(method)),
           ...counts.map((items) => numericCell(items === null ? '-' : formatNumber(items))),
         ],
-        blocks: labelledBlocks(`ข้อสรุปจากตัวอย่าง ${name}`, conclusion),
+        blocks: buildLabelledDocumentBlocks(`ข้อสรุปจากตัวอย่าง ${name}`, conclusion),
       }
     }
     const own = parseStoredSample(paper.sample)
-    const attached = ofLedgers.filter(({id}) => parseAttachedResults(paper).some((result) => result.id === id))
+    const attached = ofLedgers.filter(({id}) => parseAttachedLedgerResults(paper).some((result) => result.id === id))
     return [
       ...(own
         ? [entry(workingPaperSampleKey, paper.title, `paper.sample.method.${own.method}`, [own.count, own.size])]

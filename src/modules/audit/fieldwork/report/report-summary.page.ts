@@ -4,7 +4,7 @@ import {formatBaht} from '#thai'
 import {type Fact, fact, optionalFact} from '#web'
 import {listConfirmedResponses} from '../../follow-up/finding/answer/answer.store.ts'
 import {type FindingRow, listEngagementFindings} from '../../follow-up/finding/finding.store.ts'
-import {findingMoneyParts} from '../../follow-up/finding/finding.ts'
+import {findingAmountFieldNames} from '../../follow-up/finding/finding.ts'
 import {engagementById} from '../engagement/engagement.store.ts'
 import {listEngagementReports, listReportOrders} from './report.store.ts'
 
@@ -34,7 +34,7 @@ export async function summariseReport(db: Reader, engagementId: string, t: Trans
 }
 
 function describeFinding(finding: FindingRow, stance: string | undefined, t: Translate): Fact {
-  const amounts = findingMoneyParts.flatMap((part) => {
+  const amounts = findingAmountFieldNames.flatMap((part) => {
     const amount = finding[part]
     return amount ? `${t(`finding.field.${part}`)}: ${t('audit.baht', {amount: formatBaht(amount)})}` : []
   })

@@ -15,7 +15,7 @@ import {lockOpenEngagement, recordEngagementStep} from '../engagement/engagement
 import {engagements} from '../engagement/engagement.store.ts'
 import {isConsulting, isEngagementOver} from '../engagement/engagement.ts'
 import {listEngagementBlockers} from '../engagement/gates.ts'
-import {readEngagementFile} from '../engagement/read-engagement.ts'
+import {readEngagementWithRelatedRecords} from '../engagement/read-engagement.ts'
 import {
   advanceEngagement,
   buildEngagementBlockedRefusal,
@@ -25,13 +25,13 @@ import {
 import type {EngagementTable} from '../engagement/tables.ts'
 import {requireTeamMember} from '../team/team.ts'
 import {applyOrdersToFindings, revertOrdersOnFindings} from './order.actions.ts'
-import type {ReportOrder, ReportText} from './report.fields.ts'
+import type {OrderOnReportInput, ReportText} from './report.fields.ts'
 import {
   engagementReports,
   listEngagementReports,
   listReportDistributions,
   listReportOrders,
-  reportOrders,
+  ordersOnAuditReports,
 } from './report.store.ts'
 import {buildReviewDisclosure, engagementReportApprovalKey, isOrderAboutFinding, isReportDecided} from './report.ts'
 import {buildEngagementReportBody} from './report-document.ts'
@@ -75,10 +75,10 @@ async function requireDraftReport(tx: Tx, engagementId: string) {
   return {engagement, report}
 }
 
-export async function saveReportOrder(
+export async function saveOrderProposedInReport(
   tx: Tx,
   engagementId: string,
-  {findings, ...input}: ReportOrder,
+  {findings, ...input}: OrderOnReportInput,
   orderId: string | null,
 ) {
   const {engagement, report} = await requireDraftReport(tx, engagementId)
@@ -90,7 +90,7 @@ export async function saveReportOrder(
   if (agency.closedOn !== null && !found.some(({agencyId}) => agencyId === agency.id))
     throw invalidField('agencyId', 'audit.problem.agencyClosed')
   const {id: reportId} = report
-  const before = orderId === null ? null : await reportOrders.locked(tx, orderId, null, {reportId})
+  const before = orderId === null ? null : await ordersOnAuditReports.locked(tx, orderId, null, {reportId})
   // A due date in the past is normally rejected. When a decided report is amended, an unchanged date is accepted, so
   // that an overdue order can be reworded without extending its deadline.
   const isKept = engagement.reportDecidedOn !== null && input.byWhen === before?.byWhen
@@ -101,15 +101,15 @@ export async function saveReportOrder(
   const order = {...input, findingIds: JSON.stringify(pluckIds(about))}
   const after = {orderedFindings: about.map(({number}) => number).join(', ') || null}
   const its = {subjectId: engagementId, unitId: engagement.unitId, after}
-  if (before) return reportOrders.change(tx, before, order, 'order-changed', its)
+  if (before) return ordersOnAuditReports.change(tx, before, order, 'order-changed', its)
   const position = ((await listReportOrders(tx.db, reportId)).at(-1)?.position ?? 0) + 1
-  await reportOrders.add(tx, {reportId, position, ...order}, 'order-added', its)
+  await ordersOnAuditReports.add(tx, {reportId, position, ...order}, 'order-added', its)
 }
 
 export async function removeReportOrder(tx: Tx, engagementId: string, orderId: string): Promise<void> {
   const {engagement, report} = await requireDraftReport(tx, engagementId)
-  const order = await reportOrders.locked(tx, orderId, null, {reportId: report.id})
-  await reportOrders.remove(tx, order, 'order-removed', {subjectId: engagementId, unitId: engagement.unitId})
+  const order = await ordersOnAuditReports.locked(tx, orderId, null, {reportId: report.id})
+  await ordersOnAuditReports.remove(tx, order, 'order-removed', {subjectId: engagementId, unitId: engagement.unitId})
 }
 
 /**
@@ -128,7 +128,7 @@ export async function proposeEngagementReport(
   if (ended === null || tx.today < ended) throw conflict('report.problem.beforeFieldworkEnded')
   const day = submittedOn ?? tx.today
   if (day > tx.today) throw invalidField('submittedOn', 'audit.problem.notYet')
-  const file = await readEngagementFile(tx.db, engagement, tx.today)
+  const file = await readEngagementWithRelatedRecords(tx.db, engagement, tx.today)
   const disclosure = buildReviewDisclosure(file)
   await markResponsesReported(tx, engagement)
   const body = await buildEngagementReportBody(tx.db, file, {...report, disclosure, state: 'proposed'}, day)
@@ -222,7 +222,7 @@ async function copyAsDraft(tx: Tx, report: EngagementReportTable): Promise<void>
   const next = {engagementId, unitId, edition: edition + 1, summary, rating, state: 'draft'} as const
   const {id: reportId} = await engagementReports.insert(tx, next)
   const currentOrders = await listReportOrders(tx.db, report.id)
-  await reportOrders.insertAll(
+  await ordersOnAuditReports.insertAll(
     tx,
     currentOrders.map(({position, agencyId, what, byWhen, writtenDay, findingIds}) => ({
       reportId,
@@ -258,7 +258,7 @@ export async function discardReportRevision(tx: Tx, engagementId: string, reason
   const event = {subjectId: engagementId, unitId: engagement.unitId, reason}
   for (const report of all.slice(0, all.findIndex(isReportDecided))) {
     for (const {id} of await listReportOrders(tx.db, report.id))
-      await reportOrders.remove(tx, await reportOrders.locked(tx, id, null), 'order-removed', event)
+      await ordersOnAuditReports.remove(tx, await ordersOnAuditReports.locked(tx, id, null), 'order-removed', event)
     await engagementReports.remove(tx, report, 'revision-dropped', event)
   }
 }
@@ -278,7 +278,7 @@ export async function reopenEngagementReport(tx: Tx, id: string): Promise<void> 
   await engagementReports.update(tx, latest, {state: 'proposed', governorWords: null, decisionId: null})
   await revertOrdersOnFindings(tx, await listEngagementFindings(tx.db, id), decision.id)
   for (const order of (await listReportOrders(tx.db, latest.id)).filter(({writtenDay}) => writtenDay))
-    await reportOrders.change(tx, order, {writtenDay: null}, 'order-changed', {
+    await ordersOnAuditReports.change(tx, order, {writtenDay: null}, 'order-changed', {
       subjectId: id,
       unitId: engagement.unitId,
     })

@@ -1,7 +1,7 @@
 // The fields of a report, of the orders it proposes, and of its distribution.
 
 import {field, type Input, type VersionedInput} from '#web'
-import {optionalText, optionalTickedValues} from '#web/fields'
+import {optionalCheckboxValuesSchema, optionalText} from '#web/fields'
 import {distributionChannels} from './distribution.ts'
 
 export const engagementReportFields = {
@@ -14,9 +14,12 @@ export const reportOrderFields = {
   agencyId: field.reference({label: 'audit.agency'}),
   what: field.prose(4000, {label: 'report.order.what'}),
   byWhen: field.plannedDay({label: 'report.order.byWhen', help: 'report.order.byWhenHelp', optional: true}),
-  findings: field.custom({kind: 'checkboxes', label: 'report.order.findings', optional: true}, optionalTickedValues()),
+  findings: field.custom(
+    {kind: 'checkboxes', label: 'report.order.findings', optional: true},
+    optionalCheckboxValuesSchema(),
+  ),
 }
-export type ReportOrder = Input<typeof reportOrderFields>
+export type OrderOnReportInput = Input<typeof reportOrderFields>
 
 export const governorDueDateFields = {
   writtenDay: field.plannedDay({label: 'report.writtenDay.day', help: 'report.writtenDay.help', optional: true}),
@@ -28,7 +31,7 @@ export type GovernorDueDateInput = Input<typeof governorDueDateFields>
 export const distributionFields = {
   recipients: field.custom(
     {kind: 'checkboxes', label: 'distribution.form.recipients', help: 'distribution.form.usualHelp', optional: true},
-    optionalTickedValues(),
+    optionalCheckboxValuesSchema(),
   ),
   others: field.textarea(4000, {
     label: 'distribution.form.others',
@@ -40,7 +43,7 @@ export const distributionFields = {
   sentOn: field.actDay({label: 'distribution.sentOn'}),
   way: field.select(distributionChannels, 'distribution.way', {label: 'distribution.wayLabel'}),
 }
-export type NewDistribution = Input<typeof distributionFields>
+export type ReportDistributionInput = Input<typeof distributionFields>
 
 export const reportSubmittedOnField = field.actDay({
   label: 'report.submittedOn',

@@ -1,7 +1,7 @@
 import {type Action, can, type Translate} from '#core'
 import {decisionPath, decisionStateBadge, isIssuedState} from '#services/approvals'
 import {formatDay} from '#thai'
-import {confirmButton, fact, type PageReader, type Panel, pageHead} from '#web'
+import {confirmButton, fact, type PageViewerContext, type Panel, pageHead} from '#web'
 import {reportTones} from '../../approval.ts'
 import {displayedFindingParts, engagementFindingsPath, findingsPath} from '../../follow-up/finding/finding.ts'
 import {buildEngagementFindingRows} from '../../follow-up/finding/finding-list.page.ts'
@@ -16,7 +16,7 @@ import {
   isEngagementOver,
 } from '../engagement/engagement.ts'
 import {engagementTabs} from '../engagement/engagement-tabs.page.ts'
-import type {EngagementFile} from '../engagement/read-engagement.ts'
+import type {EngagementWithRelatedRecords} from '../engagement/read-engagement.ts'
 import {buildControlGapsView} from '../matrix/matrix-panels.page.ts'
 import {effectiveOrderDueDate} from './order.ts'
 import type {ReportOrderRow} from './report.store.ts'
@@ -24,7 +24,7 @@ import {buildReviewDisclosure, engagementReportPath, isReportDecided} from './re
 
 export type EngagementReportPageData = {
   engagement: EngagementRow
-  file: EngagementFile
+  file: EngagementWithRelatedRecords
   reports: EngagementReportTable[]
   orders: ReportOrderRow[]
   names: ReadonlyMap<string, {name: string}>
@@ -40,7 +40,7 @@ export const reportParentCrumbs = ({id, title}: Pick<EngagementRow, 'id' | 'titl
 ]
 
 /** Builds the page of an engagement's report (`/audit/engagements/:id/report`). */
-export function engagementReportPage(read: EngagementReportPageData, reader: PageReader) {
+export function engagementReportPage(read: EngagementReportPageData, reader: PageViewerContext) {
   const {ability, lang, t} = reader
   const {engagement, file, reports, orders} = read
   const [report] = reports
@@ -145,7 +145,7 @@ export function engagementReportPage(read: EngagementReportPageData, reader: Pag
  * Builds the page for an audit report that was issued on paper and entered later. Mukda does not have the report's
  * text, so the page shows only the entered details and the scan.
  */
-export const scannedReportPage = (engagement: EngagementRow, panels: Panel[], reader: PageReader) => ({
+export const scannedReportPage = (engagement: EngagementRow, panels: Panel[], reader: PageViewerContext) => ({
   ...pageHead(reader.t('report.one'), ...reportParentCrumbs(engagement, reader.t)),
   tabs: engagementTabs(engagement, reader, 'report'),
   panels: panels.filter(({view}) => view === 'from-paper/_panel'),

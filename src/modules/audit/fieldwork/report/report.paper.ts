@@ -5,7 +5,7 @@ import {
   type ApprovalKind,
   type ApprovalRequest,
   assessDutyWaiverConflictOfInterest,
-  findMissingLines,
+  findLinesMissingFromDocument,
   listRecordDecisions,
 } from '#services/approvals'
 import {readDocumentBody} from '#services/documents'
@@ -17,7 +17,7 @@ import {isReportedOnPaper} from '../engagement/at-report.ts'
 import {requireEngagementAuthor} from '../engagement/authorship.ts'
 import {type EngagementRow, engagementById} from '../engagement/engagement.store.ts'
 import {isConsulting} from '../engagement/engagement.ts'
-import {readEngagementFile} from '../engagement/read-engagement.ts'
+import {readEngagementWithRelatedRecords} from '../engagement/read-engagement.ts'
 import {
   applyEngagementReportOutcome,
   correctReportSubmissionDate,
@@ -56,9 +56,9 @@ export const engagementReportApproval: ApprovalKind = {
     // Consulting reports, and reports submitted by earlier releases, have no paragraph on the audit's origin.
     const hasOrigin = document.blocks.some((block) => block.kind === 'labelled' && block.label === 'ที่มา')
     const origin = hasOrigin ? await buildAuditOriginParagraph(db, engagement) : []
-    return findMissingLines(document, [
+    return findLinesMissingFromDocument(document, [
       ...origin,
-      ...buildEditableReportSections(await readEngagementFile(db, engagement, on)),
+      ...buildEditableReportSections(await readEngagementWithRelatedRecords(db, engagement, on)),
     ])
   },
   summarise: summariseReport,
@@ -113,6 +113,10 @@ async function liveBody(
   engagement: EngagementRow,
   report: Awaited<ReturnType<typeof listEngagementReports>>[0],
 ) {
-  const file = await readEngagementFile(db, engagement, engagement.startedOn ?? bangkokDay(engagement.recordedAt))
+  const file = await readEngagementWithRelatedRecords(
+    db,
+    engagement,
+    engagement.startedOn ?? bangkokDay(engagement.recordedAt),
+  )
   return buildEngagementReportBody(db, file, {...report, disclosure: buildReviewDisclosure(file)}, null)
 }

@@ -26,7 +26,7 @@ import {agenciesById, agencyOptions, listAuditableAgencies} from '../../agencies
 import {listConfirmedResponses} from '../../follow-up/finding/answer/answer.store.ts'
 import {listIssuedFindingEditions} from '../../follow-up/finding/edition/edition.store.ts'
 import {editionNote} from '../../follow-up/finding/edition/edition.text.ts'
-import {officeValueOptions} from '../../follow-up/finding/finding.fields.ts'
+import {buildOfficeDefinedOptions} from '../../follow-up/finding/finding.fields.ts'
 import {findingName} from '../../follow-up/finding/finding.page.ts'
 import {listEngagementFindings} from '../../follow-up/finding/finding.store.ts'
 import {isFindingInFollowUp} from '../../follow-up/finding/follow-up/follow-up.ts'
@@ -38,7 +38,7 @@ import type {EngagementReportTable} from '../../tables.ts'
 import {isReportedOnPaper} from '../engagement/at-report.ts'
 import {isConsulting} from '../engagement/engagement.ts'
 import {listEngagementBlockers} from '../engagement/gates.ts'
-import {readEngagementFile} from '../engagement/read-engagement.ts'
+import {readEngagementWithRelatedRecords} from '../engagement/read-engagement.ts'
 import {loadInspectableEngagement} from '../team/finding-access.ts'
 import {coveringLetter, findReportSentToAgency} from './covering-letter.paper.ts'
 import {distributionPath} from './distribution.ts'
@@ -50,7 +50,7 @@ import {
   removeReportOrder,
   reviseEngagementReport,
   saveEngagementReport,
-  saveReportOrder,
+  saveOrderProposedInReport,
 } from './report.actions.ts'
 import {
   engagementReportFields,
@@ -96,7 +96,7 @@ export function engagementReportRoutes(router: Routes, deps: Deps): void {
     async widgets(engagement) {
       if (isConsulting(engagement)) return {rating: null}
       const ratings = await readSetting(deps.db, 'audit.ratings', deps.clock.today())
-      return {rating: {options: officeValueOptions(ratings, engagement.report?.rating)}}
+      return {rating: {options: buildOfficeDefinedOptions(ratings, engagement.report?.rating)}}
     },
     merges: true,
     values: ({report}) => report,
@@ -138,7 +138,7 @@ export function engagementReportRoutes(router: Routes, deps: Deps): void {
       values: ({order, agencyId}) => order ?? {agencyId},
       suggest: ({id, report, order}) => (report && !order ? suggestNextOrder(deps, id, report.id) : null),
       page,
-      run: (tx, {id}, input, {ctx}) => saveReportOrder(tx, id, input, ctx.params.order ?? null),
+      run: (tx, {id}, input, {ctx}) => saveOrderProposedInReport(tx, id, input, ctx.params.order ?? null),
       flash: 'report.said.order',
     })
   form('writtenDay', {
@@ -235,7 +235,7 @@ async function showReport(ctx: Ctx, deps: Deps): Promise<void> {
     return show(ctx, deps, 'audit/report/on-paper', scannedReportPage(engagement, panels, getPageReader(ctx, deps)))
   }
   const today = deps.clock.today()
-  const file = await readEngagementFile(db, engagement, today)
+  const file = await readEngagementWithRelatedRecords(db, engagement, today)
   const reports = await listEngagementReports(db, engagement.id)
   const read = {
     engagement,
@@ -265,7 +265,11 @@ async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
     if (drafting) since.push(...(await loadRecordWarningNotes(ctx, deps, 'Engagement', engagement.id)))
     if (latest?.state === 'draft') {
       const today = deps.clock.today()
-      const blocks = listEngagementBlockers('final-report', await readEngagementFile(deps.db, engagement, today), today)
+      const blocks = listEngagementBlockers(
+        'final-report',
+        await readEngagementWithRelatedRecords(deps.db, engagement, today),
+        today,
+      )
       since.push(...blocks.map(({message, href}) => signerNote(translatorFor(ctx), message, href)))
     }
     return showIssuedDocument(ctx, deps, engagementReportMemo, engagement.id, {withSeal: true, drafting, since})

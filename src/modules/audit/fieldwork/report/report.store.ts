@@ -2,7 +2,7 @@ import {type Reader, withEvents} from '#core'
 import {readJson} from '#lib'
 import {agencyColumns, withAgencyName} from '../../agency.store.ts'
 import {sampleKinds} from '../../analytics/analysis/analysis.ts'
-import type {EngagementReportTable, ReportOrderTable} from '../../tables.ts'
+import type {EngagementReportTable, ProposedAgencyOrderTable} from '../../tables.ts'
 import type {DistributionTable} from '../engagement/tables.ts'
 
 export const engagementReports = withEvents('engagementReport', {
@@ -16,7 +16,7 @@ export const engagementReports = withEvents('engagementReport', {
   unlogged: ['state', 'disclosure', 'document', 'governorWords', 'decisionId'],
 })
 
-export const reportOrders = withEvents('reportOrder', {
+export const ordersOnAuditReports = withEvents('reportOrder', {
   subject: 'Engagement',
   of: 'reportId',
   event: 'audit.engagement',
@@ -55,7 +55,11 @@ export const listLedgerSamples = (db: Reader, engagementId: string) =>
     .orderBy('ledgerResult.id')
     .execute()
 
-export type ReportOrderRow = ReportOrderTable & {agencyName: string; findings: string[]; findingNumbers: string | null}
+export type ReportOrderRow = ProposedAgencyOrderTable & {
+  agencyName: string
+  findings: string[]
+  findingNumbers: string | null
+}
 
 /** The orders proposed to the governor, in order. */
 export async function listReportOrders(db: Reader, reportId: string): Promise<ReportOrderRow[]> {
@@ -79,7 +83,7 @@ export async function listReportOrders(db: Reader, reportId: string): Promise<Re
   })
 }
 
-export const distributions = withEvents('distribution', {
+export const auditDocumentDistributions = withEvents('distribution', {
   subject: 'Engagement',
   of: 'engagementId',
   event: 'audit.engagement',

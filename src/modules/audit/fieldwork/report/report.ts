@@ -2,9 +2,9 @@
 
 import type {Day} from '#thai'
 import type {FindingResponseTable, FindingTable} from '../../follow-up/finding/tables.ts'
-import type {EngagementReportTable, ReportOrderTable} from '../../tables.ts'
+import type {EngagementReportTable, ProposedAgencyOrderTable} from '../../tables.ts'
 import {engagementPath} from '../engagement/engagement.ts'
-import type {EngagementFile} from '../engagement/read-engagement.ts'
+import type {EngagementWithRelatedRecords} from '../engagement/read-engagement.ts'
 import type {SignOffTable} from '../engagement/tables.ts'
 
 export const engagementReportApprovalKey = 'engagement-report'
@@ -29,7 +29,7 @@ export function draftOrderFromFinding(finding: FindingTable, response: FindingRe
  * quotes.
  */
 export const isOrderAboutFinding = (
-  {agencyId, what, findingIds}: Pick<ReportOrderTable, 'agencyId' | 'what' | 'findingIds'>,
+  {agencyId, what, findingIds}: Pick<ProposedAgencyOrderTable, 'agencyId' | 'what' | 'findingIds'>,
   finding: FindingTable,
 ): boolean =>
   agencyId === finding.agencyId &&
@@ -46,7 +46,7 @@ const latestReviews = (signOffs: readonly SignOffTable[]): SignOffTable[] => {
  * Builds the report's Thai disclosure of work that was reviewed by an outside peer or by the preparer's self-check.
  * Returns null if other auditors of the unit reviewed everything.
  */
-export function buildReviewDisclosure({signOffs}: Pick<EngagementFile, 'signOffs'>): string | null {
+export function buildReviewDisclosure({signOffs}: Pick<EngagementWithRelatedRecords, 'signOffs'>): string | null {
   const reviews = latestReviews(signOffs)
   const sentences = (['peer', 'second-look'] as const).flatMap((method) => {
     const some = reviews.filter((each) => each.way === method)

@@ -2,7 +2,7 @@ import type {Translate} from '#core'
 import type {FileView} from '#services/files'
 import {lineMessagePath} from '#services/notifications'
 import {type Day, formatDay} from '#thai'
-import {type PageReader, pageHead} from '#web'
+import {type PageViewerContext, pageHead} from '#web'
 import {agencyRequestPath} from '../../follow-up/auditee/notice.ts'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
 import {engagementPath, engagementsPath} from '../engagement/engagement.ts'
@@ -33,7 +33,7 @@ type ListRead = {
 }
 
 /** All requests to an agency in one engagement, those still waiting first. */
-export function documentRequestsPage({engagement, rows, files, may}: ListRead, {lang, today, t}: PageReader) {
+export function documentRequestsPage({engagement, rows, files, may}: ListRead, {lang, today, t}: PageViewerContext) {
   const path = documentRequestsPath(engagement.id)
   const items = rows.map((row) => {
     const open = row.deliveredOn === null && row.withdrawnReason === null

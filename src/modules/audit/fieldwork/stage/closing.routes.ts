@@ -8,7 +8,7 @@ import type {Day} from '#thai'
 import {type Ctx, field, type Input, type Routes, rowField} from '#web'
 import {buildFieldError} from '#web/fields'
 import {listConfirmedResponses} from '../../follow-up/finding/answer/answer.store.ts'
-import {officeValueOptions} from '../../follow-up/finding/finding.fields.ts'
+import {buildOfficeDefinedOptions} from '../../follow-up/finding/finding.fields.ts'
 import {findings as findingRecords, listEngagementFindings} from '../../follow-up/finding/finding.store.ts'
 import {findingPath} from '../../follow-up/finding/finding.ts'
 import {closeFinding, verifyFinding} from '../../follow-up/finding/follow-up/follow-up.actions.ts'
@@ -28,7 +28,7 @@ import {resolveUsualRecipients} from '../report/distribution.routes.ts'
 import {usualRecipientsSettingKey} from '../report/distribution.ts'
 import {distributionFields} from '../report/report.fields.ts'
 import {engagementReportPath} from '../report/report.ts'
-import {composeActions, currentEngagementVersion} from './compose.ts'
+import {currentEngagementVersion, runActionsCollectingErrors} from './compose.ts'
 import {buildFindingFormSections, withLatestResponses} from './finding-sections.ts'
 import {
   assertCombinedVersionUnchanged,
@@ -36,7 +36,7 @@ import {
   calculateCombinedVersion,
   createEngagementStageForms,
   flattenRowValues,
-  getRecordForRow,
+  getRecordForFormRow,
   loadEngagementForStageForm,
   repeatFieldsPerRecord,
   requireEngagementState,
@@ -103,7 +103,7 @@ export function engagementClosingRoutes(router: Routes, deps: Deps): void {
       ...(findings.length === 0 && {onDay: null}),
     }),
     widgets: ({findings, isSent, usual, leads}) => ({
-      recipients: isSent || usual.length === 0 ? null : {options: officeValueOptions(usual), optional: false},
+      recipients: isSent || usual.length === 0 ? null : {options: buildOfficeDefinedOptions(usual), optional: false},
       close: leads ? {} : null,
       ...flattenRowValues(findings, (finding) => ({
         returned: finding.toReturn === null ? null : {},
@@ -126,7 +126,7 @@ export function engagementClosingRoutes(router: Routes, deps: Deps): void {
     ...sectionedFormView((read: Loaded, t) => buildSections(deps, read, t)),
     check: ({sentOn, onDay, verdicts = []}, {findings}) => [
       ...validateNoFutureDates({sentOn, onDay}, today()),
-      ...verdicts.flatMap((verdict) => validateVerdict(getRecordForRow(findings, verdict.key), verdict)),
+      ...verdicts.flatMap((verdict) => validateVerdict(getRecordForFormRow(findings, verdict.key), verdict)),
     ],
     questions: ({engagement: {id}}, {letter, sentOn}) =>
       listDuplicateRegistryNumberQuestions(deps.db, letter, sentOn, {kind: coveringLetter.name, subjectId: id}),
@@ -157,12 +157,12 @@ async function sendAndClose(tx: Tx, deps: Deps, {engagement, findings, isSent}: 
   const closes = input.close && verdicts.every(({outcome}) => outcome === 'verified')
   if (isSent && !closes && verdicts.every(({outcome}) => outcome === 'later'))
     throw invalidField('', 'stage.problem.nothingToSave')
-  await composeActions(async (attempt) => {
+  await runActionsCollectingErrors(async (attempt) => {
     if (letter && sentOn && way)
       await attempt(() => recordDistribution(tx, deps, id, 'report', {...input, letter, sentOn, way}))
     for (const verdict of verdicts)
       await attempt(
-        () => applyVerdict(tx, getRecordForRow(findings, verdict.key), verdict, onDay ?? tx.today),
+        () => applyVerdict(tx, getRecordForFormRow(findings, verdict.key), verdict, onDay ?? tx.today),
         (name) => (name in verdictFields ? rowField(name, verdict.key) : name),
       )
   })

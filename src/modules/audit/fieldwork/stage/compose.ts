@@ -7,15 +7,18 @@ import {engagements} from '../engagement/engagement.store.ts'
  * Runs one action and collects its validation errors. `fieldOf` maps the action's field names to the form's field
  * names.
  */
-export type AttemptAction = (action: () => Promise<unknown>, fieldOf?: (field: string) => string) => Promise<void>
+export type ErrorCollectingActionRunner = (
+  action: () => Promise<unknown>,
+  fieldOf?: (field: string) => string,
+) => Promise<void>
 
 /**
  * Runs several actions and collects their validation errors.
  * @throws Refusal invalid, with `detail`, if any action's input was invalid. The transaction then rolls back all the
  * actions.
  */
-export async function composeActions(
-  actions: (attempt: AttemptAction) => Promise<void>,
+export async function runActionsCollectingErrors(
+  actions: (attempt: ErrorCollectingActionRunner) => Promise<void>,
   detail: Refusal['detail'] = {},
 ) {
   const problems = new Map<string, Problem>()

@@ -20,7 +20,7 @@ import {meetingFields} from '../meeting/audit-meeting.fields.ts'
 import {listAuditMeetings} from '../meeting/audit-meeting.store.ts'
 import type {EngagementWithDetails} from '../programme/programme-loaders.ts'
 import {draftLetterPath, draftReportLetter} from '../report/draft-letter.page.ts'
-import {composeActions, currentEngagementVersion} from './compose.ts'
+import {currentEngagementVersion, runActionsCollectingErrors} from './compose.ts'
 import {
   assertCombinedVersionUnchanged,
   buildDraftDocumentLinks,
@@ -128,7 +128,7 @@ export function fieldworkRoutes(router: Routes, deps: Deps): void {
       assertCombinedVersionUnchanged(read, submission.version)
       const {id, version} = read.engagement
       const {heldOn, place, attendees, minutes, endedOn, issue, letter, onDay, responseDueOn, ...original} = input
-      await composeActions(async (attempt) => {
+      await runActionsCollectingErrors(async (attempt) => {
         await attempt(
           () => endFieldwork(tx, id, {onDay: endedOn, version}),
           () => 'endedOn',

@@ -12,7 +12,7 @@ import {
   isReportSent,
   listEngagementBlockers,
 } from '../engagement/gates.ts'
-import {type EngagementFile, listEngagementApprovalRequests} from '../engagement/read-engagement.ts'
+import {type EngagementWithRelatedRecords, listEngagementApprovalRequests} from '../engagement/read-engagement.ts'
 import type {EngagementState} from '../engagement/tables.ts'
 import {canWorkOnEngagement} from '../programme/programme-loaders.ts'
 import {programmePreparerIds, programmeState} from '../programme/programme-review.ts'
@@ -34,7 +34,11 @@ const blockersResolvedByStep: Record<string, string[]> = {
 }
 
 /** Lists the unmet preconditions of the engagement's next status that the form of `step` does not resolve. */
-export function listRemainingBlockers(step: string, file: EngagementFile, today: Day): EngagementBlocker[] {
+export function listRemainingBlockers(
+  step: string,
+  file: EngagementWithRelatedRecords,
+  today: Day,
+): EngagementBlocker[] {
   const to = nextEngagementState(file.engagement)
   const settled = blockersResolvedByStep[step]?.map((key) => `engagement.block.${key}`) ?? []
   return to ? listEngagementBlockers(to, file, today).filter(({message}) => !settled.includes(message.key)) : []
@@ -49,7 +53,7 @@ type StepContext = PageReaderWithActor & {leads: boolean; isFree: boolean}
 
 const stepIf = (condition: unknown, name: string, path: string): Step[] => (condition ? [{name, path}] : [])
 
-function programmeSteps(file: EngagementFile, {actor}: StepContext): Step[] {
+function programmeSteps(file: EngagementWithRelatedRecords, {actor}: StepContext): Step[] {
   const state = programmeState(file)
   return [
     ...stepIf(state === 'empty', 'procedure', 'programme/procedures/new'),
@@ -62,7 +66,7 @@ function programmeSteps(file: EngagementFile, {actor}: StepContext): Step[] {
   ]
 }
 
-function fieldworkSteps(file: EngagementFile, context: StepContext): Step[] {
+function fieldworkSteps(file: EngagementWithRelatedRecords, context: StepContext): Step[] {
   const {papers, procedures, findings} = file
   const {actor, leads, isFree} = context
   const toReview = papers.find(({state, preparerId}) => state === 'prepared' && preparerId !== actor.accountId)
@@ -83,7 +87,7 @@ function fieldworkSteps(file: EngagementFile, context: StepContext): Step[] {
   ]
 }
 
-function responseSteps({engagement, findings}: EngagementFile, {today}: StepContext): Step[] {
+function responseSteps({engagement, findings}: EngagementWithRelatedRecords, {today}: StepContext): Step[] {
   const unanswered = findings.filter(({state, agencyId}) => state === 'issued' && agencyId === engagement.agencyId)
   const steps = [
     {name: 'reporting', path: 'reporting'},
@@ -93,7 +97,9 @@ function responseSteps({engagement, findings}: EngagementFile, {today}: StepCont
   return waits ? steps.reverse() : steps
 }
 
-const stepsByState: Partial<Record<EngagementState, (file: EngagementFile, context: StepContext) => Step[]>> = {
+const stepsByState: Partial<
+  Record<EngagementState, (file: EngagementWithRelatedRecords, context: StepContext) => Step[]>
+> = {
   planned: (_, {leads}) => stepIf(leads, 'preparation', 'preparation'),
   notified: programmeSteps,
   'programme-approved': (file, context) => [
@@ -111,7 +117,11 @@ const stepsByState: Partial<Record<EngagementState, (file: EngagementFile, conte
  * Builds the user's suggested next step, or returns null if only the standard button for the next status applies.
  * `isFree` is true if the user could advance the engagement now.
  */
-export function suggestNextEngagementStep(file: EngagementFile, isFree: boolean, reader: PageReaderWithActor) {
+export function suggestNextEngagementStep(
+  file: EngagementWithRelatedRecords,
+  isFree: boolean,
+  reader: PageReaderWithActor,
+) {
   const {engagement} = file
   const {ability, today, t} = reader
   if (!canWorkOnEngagement(file, reader) || (isConsulting(engagement) && engagement.state !== 'planned')) return null

@@ -4,28 +4,28 @@ import {isAfterLastServiceDay, loadLastServiceDayLookup} from '#modules/personne
 import {originalFields} from '#services/documents'
 import {holidayCalendar} from '#services/settings'
 import {field, type Input} from '#web'
-import {optionalText, optionalTickedValues} from '#web/fields'
+import {optionalCheckboxValuesSchema, optionalText} from '#web/fields'
 import {scheduleAuditor} from '../../planning/schedule/slot.actions.ts'
 import type {SlotPlacement, SlotWarning} from '../../planning/schedule/slot.ts'
 import {countSpanWorkingDays} from '../../planning/schedule/working-time.ts'
 import {addObjective, planEngagement} from '../engagement/engagement.actions.ts'
 import {engagementPlanFields} from '../engagement/engagement.fields.ts'
-import type {EngagementFile} from '../engagement/read-engagement.ts'
+import type {EngagementWithRelatedRecords} from '../engagement/read-engagement.ts'
 import {issueNotice} from '../engagement/step.actions.ts'
 import {activateProgrammeIfReady} from '../programme/programme-review.actions.ts'
 import {assignTeamMember, changeTeamLead} from '../team/team.actions.ts'
 import {listTeamMemberships} from '../team/team.store.ts'
 import {isActiveOnOrAfter} from '../team/team.ts'
-import {type AttemptAction, composeActions, currentEngagementVersion} from './compose.ts'
+import {currentEngagementVersion, type ErrorCollectingActionRunner, runActionsCollectingErrors} from './compose.ts'
 
 const forNotice = {optional: true, neededWhen: 'stage.needed.notice'} as const
 
 export const preparationFields = {
-  team: field.custom({kind: 'checkboxes', help: true}, optionalTickedValues()),
+  team: field.custom({kind: 'checkboxes', help: true}, optionalCheckboxValuesSchema()),
   leadId: field.reference({kind: 'radios'}),
   fromDay: field.date(forNotice),
   toDay: field.date(forNotice),
-  accept: field.custom({kind: 'checkboxes', help: true}, optionalTickedValues()),
+  accept: field.custom({kind: 'checkboxes', help: true}, optionalCheckboxValuesSchema()),
   reason: field.withSchema(field.textarea(2000, {rows: 2}), optionalText(2000)),
   objective: field.asRemovableField(field.textarea(2000, {label: 'engagement.objective.one', rows: 3})),
   ...engagementPlanFields,
@@ -39,25 +39,33 @@ type Preparation = Input<typeof preparationFields>
 /** A scheduling warning about one auditor. The user accepts it by ticking the checkbox with this `value`. */
 export type TeamWarning = SlotWarning & {officialId: string; value: string}
 
-export const currentAndFutureMembers = ({small}: EngagementFile, today: string) =>
+export const currentAndFutureMembers = ({small}: EngagementWithRelatedRecords, today: string) =>
   small.member.filter((member) => isActiveOnOrAfter(member, today))
 
 /**
  * Returns whether an auditor is scheduled for this audit on or after `day`. Earlier scheduled days are ignored: if they
  * passed before the agency was notified, the auditor needs new dates.
  */
-export const hasScheduledDaysFrom = ({slot}: EngagementFile['small'], officialId: string, day: string): boolean =>
-  slot.some(({who, toDay}) => who === officialId && (toDay ?? '') >= day)
+export const hasScheduledDaysFrom = (
+  {slot}: EngagementWithRelatedRecords['small'],
+  officialId: string,
+  day: string,
+): boolean => slot.some(({who, toDay}) => who === officialId && (toDay ?? '') >= day)
 
 /**
  * Saves the team, its audit dates and the scope, and issues the notice to the agency if `notify` is ticked.
  * @throws Refusal from the underlying actions; an invalid refusal carries the schedule's `warnings` in its detail
  */
-export function prepareEngagement(tx: Tx, deps: Deps, file: EngagementFile, input: Preparation): Promise<void> {
+export function prepareEngagement(
+  tx: Tx,
+  deps: Deps,
+  file: EngagementWithRelatedRecords,
+  input: Preparation,
+): Promise<void> {
   const {id, version, personDays: planned} = file.engagement
   const {scope, criteria, risks, objective, fromDay, toDay, notify, letter, onDay, scan, signerChanges} = input
   const warnings: TeamWarning[] = []
-  return composeActions(
+  return runActionsCollectingErrors(
     async (attempt) => {
       await planEngagement(tx, id, {scope, criteria, risks, version})
       if (objective) await addObjective(tx, id, {objective})
@@ -96,7 +104,12 @@ export function prepareEngagement(tx: Tx, deps: Deps, file: EngagementFile, inpu
 }
 
 /** @returns the officials who are on the team afterwards */
-async function formTeam(tx: Tx, file: EngagementFile, {team, leadId, onDay}: Preparation, attempt: AttemptAction) {
+async function formTeam(
+  tx: Tx,
+  file: EngagementWithRelatedRecords,
+  {team, leadId, onDay}: Preparation,
+  attempt: ErrorCollectingActionRunner,
+) {
   const {id} = file.engagement
   const present = currentAndFutureMembers(file, tx.today)
   const isLed = present.some(({more: role}) => role === 'lead')

@@ -8,7 +8,7 @@ import {buildFieldError} from '#web/fields'
 import {replyToAgencyResponse} from '../../follow-up/finding/answer/answer.actions.ts'
 import {listConfirmedResponses} from '../../follow-up/finding/answer/answer.store.ts'
 import {awaitsAuditorReply} from '../../follow-up/finding/answer/answer.ts'
-import {officeValueOptions} from '../../follow-up/finding/finding.fields.ts'
+import {buildOfficeDefinedOptions} from '../../follow-up/finding/finding.fields.ts'
 import {findingPath} from '../../follow-up/finding/finding.ts'
 import {isFindingInFollowUp} from '../../follow-up/finding/follow-up/follow-up.ts'
 import {changeObjective, concludeEngagement} from '../engagement/engagement.actions.ts'
@@ -18,13 +18,13 @@ import {
   proposeEngagementReport,
   removeReportOrder,
   saveEngagementReport,
-  saveReportOrder,
+  saveOrderProposedInReport,
 } from '../report/report.actions.ts'
 import {engagementReportFields, reportOrderFields, reportSubmittedOnField} from '../report/report.fields.ts'
 import {engagementReportApproval} from '../report/report.paper.ts'
 import {listEngagementReports, listReportOrders} from '../report/report.store.ts'
 import {draftOrderFromFinding, engagementReportApprovalKey, engagementReportPath} from '../report/report.ts'
-import {composeActions} from './compose.ts'
+import {runActionsCollectingErrors} from './compose.ts'
 import {buildFindingFormSections, withLatestResponses} from './finding-sections.ts'
 import {listRemainingBlockers} from './next-step.page.ts'
 import {
@@ -33,7 +33,7 @@ import {
   calculateCombinedVersion,
   createEngagementStageForms,
   flattenRowValues,
-  getRecordForRow,
+  getRecordForFormRow,
   loadEngagementForStageForm,
   repeatFieldsPerRecord,
   requireEngagementState,
@@ -122,7 +122,10 @@ export function reportingRoutes(router: Routes, deps: Deps): void {
     widgets: async ({report, proposes}) => ({
       summary: {rows: 6},
       rating: {
-        options: officeValueOptions(await readSetting(deps.db, 'audit.ratings', deps.clock.today()), report?.rating),
+        options: buildOfficeDefinedOptions(
+          await readSetting(deps.db, 'audit.ratings', deps.clock.today()),
+          report?.rating,
+        ),
       },
       ...(!proposes && {propose: null, route: null, note: null, submittedOn: null}),
     }),
@@ -169,7 +172,7 @@ function missingConclusions({propose, objectives = [], conclusion}: Partial<Inpu
   const isNeeded = (record: {conclusion: string | null}) => propose || record.conclusion !== null
   return [
     ...objectives
-      .filter((row) => row.conclusion === null && isNeeded(getRecordForRow(read.objectives, row.key)))
+      .filter((row) => row.conclusion === null && isNeeded(getRecordForFormRow(read.objectives, row.key)))
       .map(({key}) => rowField('conclusion', key)),
     ...(conclusion === null && !hasOneConclusion(read) && isNeeded(read.engagement) ? ['conclusion'] : []),
   ]
@@ -181,27 +184,27 @@ async function saveConclusionsAndReplies(tx: Tx, read: Loaded, input: Input<type
   const overall = hasOneConclusion(read) ? input.objectives[0]?.conclusion : input.conclusion
   if (overall && overall !== engagement.conclusion) await concludeEngagement(tx, id, {conclusion: overall, version})
   for (const {key, conclusion} of input.objectives) {
-    const before = getRecordForRow(objectives, key)
+    const before = getRecordForFormRow(objectives, key)
     if (conclusion && conclusion !== before.conclusion)
       await changeObjective(tx, id, key, {conclusion, version: before.version})
   }
   for (const {key, reply} of input.replies) {
-    const {response} = getRecordForRow(findings, key)
+    const {response} = getRecordForFormRow(findings, key)
     if (reply && response) await replyToAgencyResponse(tx, key, {reply, answer: response.id, version: response.version})
   }
 }
 
 const saveReportAndOrders = (tx: Tx, {engagement: {id}, report, orders, stored}: Loaded, input: Input<typeof fields>) =>
-  composeActions(async (attempt) => {
+  runActionsCollectingErrors(async (attempt) => {
     const {summary, rating} = input
     await attempt(() => saveEngagementReport(tx, id, {summary, rating, version: report?.version ?? 0}))
     for (const {key, what, byWhen} of input.orders) {
       const before = stored.find((order) => order.id === key)
       if (what === null && before) await removeReportOrder(tx, id, key)
       if (what === null || (what === before?.what && byWhen === before.byWhen)) continue
-      const {agencyId, findings} = getRecordForRow(orders, key)
+      const {agencyId, findings} = getRecordForFormRow(orders, key)
       await attempt(
-        () => saveReportOrder(tx, id, {agencyId, findings, what, byWhen}, before?.id ?? null),
+        () => saveOrderProposedInReport(tx, id, {agencyId, findings, what, byWhen}, before?.id ?? null),
         () => rowField('what', key),
       )
     }

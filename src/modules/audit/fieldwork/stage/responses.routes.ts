@@ -2,7 +2,7 @@
 // agency's letter.
 import {can, type Deps, type Tx} from '#core'
 import {conflict, forbidden, idPattern, notFound} from '#lib'
-import {createSignerSuggestions, paperFields, requiredScansField} from '#services/from-paper'
+import {commonPaperRecordFields, createSignerSuggestions, requiredScansField} from '#services/from-paper'
 import {type Ctx, formGroup, type Input, type Routes, rowField} from '#web'
 import {buildFieldError} from '#web/fields'
 import {
@@ -10,7 +10,12 @@ import {
   listAgencyEngagementFindings,
   visibleNotice,
 } from '../../follow-up/auditee/notice.store.ts'
-import {agencyFindingPath, needsAgencyResponse, noticesPath, responsesPath} from '../../follow-up/auditee/notice.ts'
+import {
+  agencyAuditsPath,
+  agencyFindingPath,
+  needsAgencyResponse,
+  responsesPath,
+} from '../../follow-up/auditee/notice.ts'
 import {confirmResponse, saveFindingResponse} from '../../follow-up/auditee/response.actions.ts'
 import {responseFields, validateFindingResponse} from '../../follow-up/auditee/response.fields.ts'
 import {
@@ -25,14 +30,14 @@ import {listFindingResponses} from '../../follow-up/finding/follow-up/follow-up.
 import {recordResponseLetter} from '../../from-paper/letter.actions.ts'
 import {engagementPath} from '../engagement/engagement.ts'
 import {loadEngagementWithDetails} from '../programme/programme-loaders.ts'
-import {composeActions} from './compose.ts'
+import {runActionsCollectingErrors} from './compose.ts'
 import {buildFindingFormSections, type FindingWithResponse, withLatestResponses} from './finding-sections.ts'
 import {
   assertCombinedVersionUnchanged,
   calculateCombinedVersion,
   createEngagementStageForms,
   flattenRowValues,
-  getRecordForRow,
+  getRecordForFormRow,
   repeatFieldsPerRecord,
   sectionedFormView,
   validateNoFutureDates,
@@ -41,7 +46,7 @@ import {
 const {stance, reasons, action, owner, actionDueOn, files, confirm} = responseFields
 const textFields = {stance, reasons, action, owner, actionDueOn}
 const agencyFields = {...textFields, files}
-const letterFields = {...paperFields, scans: requiredScansField}
+const letterFields = {...commonPaperRecordFields, scans: requiredScansField}
 
 const checkRows = (rows: (Input<typeof textFields> & {key: string})[]) =>
   rows.flatMap((row) =>
@@ -80,7 +85,7 @@ function agencyRoutes(router: Routes, deps: Deps): void {
   formGroup(router, deps, {
     messages: 'stage',
     load: (ctx) => loadForAgency(ctx, deps),
-    above: (_, t) => [{label: t('auditee.title'), href: noticesPath}],
+    above: (_, t) => [{label: t('auditee.title'), href: agencyAuditsPath}],
   })('responses', {
     path: responsesPath(':id'),
     requireOpen: requireFindings,
@@ -105,17 +110,17 @@ function agencyRoutes(router: Routes, deps: Deps): void {
       ...checkRows(rows),
       ...rows
         .filter(
-          ({key, actionDueOn: day}) => day && day < deps.clock.today() && !getRecordForRow(findings, key).response,
+          ({key, actionDueOn: day}) => day && day < deps.clock.today() && !getRecordForFormRow(findings, key).response,
         )
         .map(({key}) => buildFieldError(rowField('actionDueOn', key), 'auditee.problem.dayPast')),
     ],
     async run(tx, read, {rows, confirm}, {version}) {
       requireFindings(read)
       assertCombinedVersionUnchanged(read, version)
-      await composeActions(async (attempt) => {
+      await runActionsCollectingErrors(async (attempt) => {
         for (const {key, ...row} of rows)
           await attempt(
-            () => respond(tx, getRecordForRow(read.findings, key), row, confirm),
+            () => respond(tx, getRecordForFormRow(read.findings, key), row, confirm),
             (name) => rowField(name, key),
           )
       })
@@ -184,7 +189,7 @@ function letterRoutes(router: Routes, deps: Deps): void {
       requireFindings(read)
       assertCombinedVersionUnchanged(read, version)
       for (const {key, ...typed} of rows) {
-        const finding = getRecordForRow(read.findings, key)
+        const finding = getRecordForFormRow(read.findings, key)
         await recordResponseLetter(tx, deps, key, {
           ...letter,
           ...clearUnusedResponseDefaults(typed, finding),

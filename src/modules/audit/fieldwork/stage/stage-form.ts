@@ -2,7 +2,7 @@
 import {hash} from 'node:crypto'
 import {can, type Deps, type Translate} from '#core'
 import {conflict, forbidden, pluckIds} from '#lib'
-import {buildDraftLinksNotice, type OriginalInput} from '#services/documents'
+import {buildDraftLinksNotice, type SignedOriginalScanInput} from '#services/documents'
 import type {Day} from '#thai'
 import {type Ctx, type Fields, field, formGroup, type Routes, rowField, type ShownForm, translatorFor} from '#web'
 import {buildFieldError} from '#web/fields'
@@ -56,8 +56,10 @@ export const validateNoFutureDates = (days: Record<string, Day | null | undefine
  * Returns an error if the user uploads the scan of a signed letter but does not choose to record the letter. The scan
  * is stored with the letter's record, so it would be lost.
  */
-export const validateSignedOriginal = ({scan, signerChanges}: OriginalInput, recordsLetter: boolean | undefined) =>
-  !recordsLetter && (scan || signerChanges) ? [buildFieldError('scan', 'stage.problem.scanWithoutLetter')] : []
+export const validateSignedOriginal = (
+  {scan, signerChanges}: SignedOriginalScanInput,
+  recordsLetter: boolean | undefined,
+) => (!recordsLetter && (scan || signerChanges) ? [buildFieldError('scan', 'stage.problem.scanWithoutLetter')] : [])
 
 /** A section's links to the wording editor and to the printed draft of a document. */
 export const buildDraftDocumentLinks = (t: Translate, name: string, id: string, printHref?: string) =>
@@ -67,7 +69,7 @@ export const buildDraftDocumentLinks = (t: Translate, name: string, id: string, 
  * Finds the record that a repeated form row belongs to. The record always exists, because the form accepts only rows
  * whose key is the id of one of these records.
  */
-export const getRecordForRow = <R extends {id: string}>(records: readonly R[], key: string) =>
+export const getRecordForFormRow = <R extends {id: string}>(records: readonly R[], key: string) =>
   records.find(({id}) => id === key) as R
 
 /**

@@ -4,12 +4,12 @@ import {listRoutes} from '#services/lists'
 import {fullName} from '#thai'
 import {
   type Ctx,
+  createChildEntryLoader,
   field,
   formGroup,
   getPageReader,
   idParam,
-  loadEntry,
-  type PageReader,
+  type PageViewerContext,
   pageHead,
   type Routes,
   withdrawalForm,
@@ -33,7 +33,7 @@ const auditorCrumbs = (auditor: AuditorRow, t: Translate) => [
 ]
 
 /** The relatives of an auditor who work at agencies. */
-function kinPage(auditor: AuditorRow, rows: readonly AuditorRelativeRow[], {ability, t}: PageReader) {
+function kinPage(auditor: AuditorRow, rows: readonly AuditorRelativeRow[], {ability, t}: PageViewerContext) {
   const path = auditorRelativesPath(auditor.id)
   const canEdit = can(ability, 'edit', 'AuditorKin', {officialId: auditor.id, unitId: auditor.unitId})
   return {
@@ -77,7 +77,12 @@ export function auditorRelativeRoutes(router: Routes, deps: Deps): void {
     run: (tx, {id}, input) => recordAuditorRelative(tx, id, input),
     flash: 'team.said.kinRecorded',
   })
-  const loadRelative = loadEntry(deps, (ctx) => loadAuditor(ctx, deps, 'edit'), listAuditorRelatives, 'kin')
+  const loadRelative = createChildEntryLoader(
+    deps,
+    (ctx) => loadAuditor(ctx, deps, 'edit'),
+    listAuditorRelatives,
+    'kin',
+  )
   // Viewing the name of an auditor's relative must be logged, and only the list page does that. This form therefore
   // shows the relationship but not the name.
   form('withdrawal', {

@@ -3,4 +3,4 @@ import {auditorPath} from '../../planning/auditor/auditor.ts'
 
 export const auditorRelativesPath = (officialId: string): string => `${auditorPath(officialId)}/kin`
 
-export const relations = ['spouse', 'parent', 'child', 'sibling', 'in-law', 'other'] as const
+export const auditorKinshipTypes = ['spouse', 'parent', 'child', 'sibling', 'in-law', 'other'] as const

@@ -1,7 +1,7 @@
 // The chief auditor drafts the disclosure of an impairment, signs it, and then records the signed memorandum.
 import {assertUnchanged, type Deps, type Tx} from '#core'
 import {conflict, invalidField, notFound} from '#lib'
-import {archiveIssuedDocument, attachSignedOriginal, type OriginalInput} from '#services/documents'
+import {archiveIssuedDocument, attachSignedOriginal, type SignedOriginalScanInput} from '#services/documents'
 import {lockOpenEngagement} from '../engagement/engagement.actions.ts'
 import {engagements} from '../engagement/engagement.store.ts'
 import {disclosureMemo} from './disclosure.paper.ts'
@@ -68,7 +68,7 @@ export async function discloseImpairment(
   tx: Tx,
   deps: Deps,
   {engagementId, key}: {engagementId: string; key: string},
-  {scan, signerChanges, ...input}: ImpairmentDisclosureInput & OriginalInput,
+  {scan, signerChanges, ...input}: ImpairmentDisclosureInput & SignedOriginalScanInput,
 ): Promise<string> {
   const {engagement, impairment} = await loadUndisclosed(tx, engagementId, key)
   if (input.disclosedOn > tx.today) throw invalidField('disclosedOn', 'audit.problem.notYet')

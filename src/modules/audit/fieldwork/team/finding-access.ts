@@ -1,7 +1,7 @@
 import {type Ability, can, type Deps} from '#core'
 import {notFound} from '#lib'
 import {type Ctx, idParam} from '#web'
-import {type EngagementRow, visibleEngagement} from '../engagement/engagement.store.ts'
+import {type EngagementRow, findVisibleEngagement} from '../engagement/engagement.store.ts'
 
 /** Whether the user may see an engagement's findings. A peer reviewer may not, and sees only the work under review. */
 export const canInspectFindings = (ability: Ability, {id, unitId}: {id: string; unitId: string}): boolean =>
@@ -10,7 +10,7 @@ export const canInspectFindings = (ability: Ability, {id, unitId}: {id: string; 
 /** Loads the engagement named in the URL. Throws not-found unless the user may see its findings. */
 export async function loadInspectableEngagement(ctx: Ctx, deps: Deps): Promise<EngagementRow> {
   const {ability} = ctx.state.caller
-  const row = await visibleEngagement(deps.db, ability, idParam(ctx))
+  const row = await findVisibleEngagement(deps.db, ability, idParam(ctx))
   if (!row || !canInspectFindings(ability, row)) throw notFound()
   return row
 }

@@ -1,10 +1,10 @@
 // Builds the rows that show each auditor's impairments, with only the details that the user may see.
 import {type Action, can} from '#core'
 import {formatDay} from '#thai'
-import type {PageReader} from '#web'
+import type {PageViewerContext} from '#web'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
 import {auditorRelativesPath} from './auditor-kin.ts'
-import {type Impairment, impairmentKey, personalReasonMessage} from './impairment.ts'
+import {type Impairment, impairmentKey, withheldImpairmentDetailsMessage} from './impairment.ts'
 
 /**
  * The context for showing impairments. `open` is true while the engagement can still be changed, and `ownId` is the
@@ -12,13 +12,13 @@ import {type Impairment, impairmentKey, personalReasonMessage} from './impairmen
  */
 export type ImpairmentRowContext = {engagement: EngagementRow; address: string; open: boolean; ownId: string | null}
 
-export const impairmentRows = (all: readonly Impairment[], place: ImpairmentRowContext, reader: PageReader) =>
+export const impairmentRows = (all: readonly Impairment[], place: ImpairmentRowContext, reader: PageViewerContext) =>
   all.map((impairment) => buildImpairmentRow(impairment, place, reader))
 
 function buildImpairmentRow(
   impairment: Impairment,
   {engagement, address: path, open, ownId}: ImpairmentRowContext,
-  reader: PageReader,
+  reader: PageViewerContext,
 ) {
   const {ability, lang, t} = reader
   const {officialId, kind, message, disclosed, bars, row} = impairment
@@ -26,13 +26,13 @@ function buildImpairmentRow(
   const may = (action: Action<'Impairment' | 'AuditorKin'>, subject: 'Impairment' | 'AuditorKin' = 'Impairment') =>
     can(ability, action, subject, whose)
   // Only the auditor concerned, the chief audit executive and the governor may see the text of a declaration.
-  const reason = kind !== 'declared' || may('read') ? message : personalReasonMessage
+  const reason = kind !== 'declared' || may('read') ? message : withheldImpairmentDetailsMessage
   const shown = kind === 'kin' && !may('read', 'AuditorKin') ? 'declared' : kind
   const isOwn = open && officialId === ownId
   const mayDisclose = isOwn && kind !== 'look-back' && !disclosed && may('disclose')
   const mayPrint = disclosed ? may('read') : mayDisclose && Boolean(row?.safeguard)
   return {
-    kind: t(`team.kind.${reason === personalReasonMessage && shown === 'declared' ? 'personal' : shown}`),
+    kind: t(`team.kind.${reason === withheldImpairmentDetailsMessage && shown === 'declared' ? 'personal' : shown}`),
     text: t(reason.key, reason.values),
     state: bars
       ? {label: t('team.bars'), tone: 'attention'}
@@ -60,7 +60,7 @@ function buildImpairmentRow(
 }
 
 /** Builds the warning row for a possible conflict of interest that another module has recorded. */
-export const possibleConflictRow = (t: PageReader['t']) => ({
+export const possibleConflictRow = (t: PageViewerContext['t']) => ({
   kind: t('team.kind.personal'),
   text: t('interest.tied.declare'),
   state: {label: t('team.warns'), tone: 'info'},

@@ -159,10 +159,10 @@ const findKinImpairments = (
 ): DetectedImpairment[] =>
   all
     .filter(({agencyId, endedOn}) => concerned.has(agencyId) && (endedOn === null || endedOn >= start))
-    .map(({id, officialId}) => ({officialId, kind: 'kin', reference: id, message: personalReasonMessage}))
+    .map(({id, officialId}) => ({officialId, kind: 'kin', reference: id, message: withheldImpairmentDetailsMessage}))
 
 /** The generic message that other users see in place of an impairment's private details. */
-export const personalReasonMessage: Message = {key: 'team.impairment.personal'}
+export const withheldImpairmentDetailsMessage: Message = {key: 'team.impairment.personal'}
 
 const findConsultingImpairments = (
   all: readonly ConsultingMembership[],

@@ -1,7 +1,7 @@
 import {type Tx, translator} from '#core'
 import {addDays, type Day} from '#thai'
 import {loadAuditorNames} from '../../planning/auditor/auditor.store.ts'
-import {listTeamMembersFrom} from '../../planning/schedule/slot.store.ts'
+import {listTeamMembersFromDate} from '../../planning/schedule/slot.store.ts'
 import type {DateSpan} from '../../planning/schedule/working-time.ts'
 import type {EngagementMemberTable, EngagementTable} from '../engagement/tables.ts'
 import {loadAuditorsLastDays} from './departure.store.ts'
@@ -19,7 +19,7 @@ export async function joinTeam(
 ): Promise<void> {
   const since = fromDay < tx.today ? fromDay : tx.today
   await endDepartedMemberships(tx, engagement, tx.today)
-  const team = await listTeamMembersFrom(tx.db, engagement.id, since)
+  const team = await listTeamMembersFromDate(tx.db, engagement.id, since)
   const own = team.filter((each) => each.officialId === officialId)
   if (own.some((each) => each.toDay === null || each.toDay >= toDay)) return
   // An auditor who had left the team rejoins on the day after the earlier membership ended.
@@ -51,7 +51,7 @@ export async function endDepartedMemberships(
   day: Day,
   memberships?: EngagementMemberTable[],
 ) {
-  const team = memberships ?? (await listTeamMembersFrom(tx.db, id, day)).filter(({role}) => role === 'lead')
+  const team = memberships ?? (await listTeamMembersFromDate(tx.db, id, day)).filter(({role}) => role === 'lead')
   const lastDayOf = await loadAuditorsLastDays(tx.db, team)
   const reason = translator('th')('auditHandover.leftUnit')
   for (const member of team) {

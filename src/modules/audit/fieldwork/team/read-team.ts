@@ -5,14 +5,14 @@ import type {Day} from '#thai'
 import {type AuditorRow, visibleAuditors} from '../../planning/auditor/auditor.store.ts'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
 import {isEngagementOver} from '../engagement/engagement.ts'
-import {type EngagementFile, readEngagementFile} from '../engagement/read-engagement.ts'
+import {type EngagementWithRelatedRecords, readEngagementWithRelatedRecords} from '../engagement/read-engagement.ts'
 import {listImpairments} from './impairment.store.ts'
 import type {Impairment} from './impairment.ts'
 import {listTeamMemberships, mapPreparersToOfficials} from './team.store.ts'
 
 export type TeamPageData = {
   engagement: EngagementRow
-  file: EngagementFile
+  file: EngagementWithRelatedRecords
   /** The auditors who can be assigned: those of the unit that the reader may see. */
   auditors: AuditorRow[]
   /** The impairments of the unit's auditors. */
@@ -35,7 +35,7 @@ export async function readTeam(
   const ids = auditors.map((each) => each.id)
   return {
     engagement,
-    file: await readEngagementFile(db, engagement, today),
+    file: await readEngagementWithRelatedRecords(db, engagement, today),
     auditors,
     impairments: await listImpairments(db, engagement, ids, today),
     preparers: await mapPreparersToOfficials(db, id),

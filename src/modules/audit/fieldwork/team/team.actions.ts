@@ -3,19 +3,19 @@
 
 import {type Actor, assertUnchanged, type Reader, type ReasonOnlyInput, type Tx} from '#core'
 import {conflict, invalid, invalidField, orNotFound, type Problem} from '#lib'
-import {assertOfficialStays} from '#modules/personnel'
-import {endGrantsOverRecord, findOpenAccountId, grantRoleOverRecord} from '#services/accounts'
+import {assertOfficialRemainsInUnit} from '#modules/personnel'
+import {endRecordScopedGrants, findOpenAccountId, grantRoleOverRecord} from '#services/accounts'
 import {addDays, type Day, fullName} from '#thai'
 import {field} from '#web'
 import {loadAuditorNames, visibleAuditor} from '../../planning/auditor/auditor.store.ts'
 import {lockOpenEngagement} from '../engagement/engagement.actions.ts'
-import {engagements, visibleEngagement} from '../engagement/engagement.store.ts'
-import {readEngagementFile} from '../engagement/read-engagement.ts'
+import {engagements, findVisibleEngagement} from '../engagement/engagement.store.ts'
+import {readEngagementWithRelatedRecords} from '../engagement/read-engagement.ts'
 import type {EngagementMemberTable, EngagementTable} from '../engagement/tables.ts'
 import {assertNotApiToken} from '../stage/sign-checkbox.ts'
 import {impairments, listImpairments} from './impairment.store.ts'
 import {endDepartedMemberships} from './join-team.ts'
-import type {NewPeer, NewTeamMember} from './team.fields.ts'
+import type {NewPeerReviewerInput, NewTeamMember} from './team.fields.ts'
 import {
   engagementMembers,
   engagementPeers,
@@ -55,7 +55,7 @@ export async function assignTeamMember(tx: Tx, id: string, input: NewTeamMember)
 async function loadCandidate(tx: Tx, row: EngagementTable, officialId: string, day: Day) {
   const auditor = await visibleAuditor(tx.db, tx.ability, officialId)
   if (!auditor || auditor.unitId !== row.unitId) throw invalidField('officialId', 'schedule.problem.notInService')
-  await assertOfficialStays(tx.db, 'officialId', {officialId, unitId: row.unitId, name: fullName(auditor)}, day)
+  await assertOfficialRemainsInUnit(tx.db, 'officialId', {officialId, unitId: row.unitId, name: fullName(auditor)}, day)
   const problems: Problem[] = (await listImpairments(tx.db, row, [auditor.id], tx.today))
     .filter(({bars}) => bars)
     .map(({message}) => ({
@@ -166,7 +166,7 @@ export const teamMemberWithdrawal = engagementMembers.withdrawal({
   parent: (tx, id) => lockOpenEngagement(tx, id, 'lead', null),
   version: 'none',
   async apply(tx, member, {reason}: ReasonOnlyInput, {parent: engagement}) {
-    const {signOffs, procedures, small} = await readEngagementFile(tx.db, engagement, tx.today)
+    const {signOffs, procedures, small} = await readEngagementWithRelatedRecords(tx.db, engagement, tx.today)
     const workers = [
       ...[...signOffs, ...procedures].map(({officialId}) => officialId),
       ...[...small.hours, ...small.slot].map(({who}) => who),
@@ -191,7 +191,7 @@ const role = 'peer-reviewer'
  * @throws Refusal invalid at `accountName`: the account does not exist, belongs to this unit or the audited agency, or
  * is already a reviewer
  */
-export async function appointPeerReviewer(tx: Tx, id: string, input: NewPeer): Promise<void> {
+export async function appointPeerReviewer(tx: Tx, id: string, input: NewPeerReviewerInput): Promise<void> {
   const row = await lockOpenEngagement(tx, id, 'lead', null)
   const accountId = await findOpenAccountId(tx.db, input.accountName.toLowerCase())
   const account = accountId === null ? undefined : await officialOfAccount(tx.db, accountId)
@@ -219,11 +219,11 @@ export async function endPeerReview(
   peerId: string,
   {reason, version}: {reason: string; version: number},
 ): Promise<void> {
-  const row = orNotFound(await visibleEngagement(tx.db, tx.ability, id))
+  const row = orNotFound(await findVisibleEngagement(tx.db, tx.ability, id))
   tx.require('lead', 'Engagement', row)
   const peer = await engagementPeers.locked(tx, peerId, version, {engagementId: id})
   if (peer.reason !== null || !isActiveOnOrAfter(peer, tx.today)) throw conflict('refusal.changed')
-  await endGrantsOverRecord(
+  await endRecordScopedGrants(
     tx,
     peer.accountId,
     {role, scopeKind: 'engagement', scopeId: id},
@@ -243,7 +243,7 @@ export const peerReviewerWithdrawal = engagementPeers.withdrawal({
     const {id, unitId} = parent
     if (await hasSignedOff(tx.db, id, peer.accountId)) throw conflict('team.problem.peerSigned')
     if (peer.reason === null && isActiveOnOrAfter(peer, tx.today))
-      await endGrantsOverRecord(tx, peer.accountId, {role, scopeKind: 'engagement', scopeId: id}, {unitId, reason})
+      await endRecordScopedGrants(tx, peer.accountId, {role, scopeKind: 'engagement', scopeId: id}, {unitId, reason})
     await engagementPeers.remove(tx, peer, 'peer-withdrawn', {unitId, reason})
   },
 })

@@ -1,5 +1,5 @@
 import {field, type Input, type VersionedInput} from '#web'
-import {relations} from './auditor-kin.ts'
+import {auditorKinshipTypes} from './auditor-kin.ts'
 import {memberRoles} from './team.ts'
 
 export const teamMemberFields = {
@@ -9,13 +9,13 @@ export const teamMemberFields = {
 }
 export type NewTeamMember = Input<typeof teamMemberFields>
 
-export const peerFields = {
+export const peerReviewerFields = {
   accountName: field.text(120, {help: 'team.field.accountNameHelp', autocomplete: 'off'}),
   office: field.text(240, {help: 'team.field.officeHelp'}),
   fromDay: field.date(),
   toDay: field.date({help: 'team.field.toDayHelp', optional: true}),
 }
-export type NewPeer = Input<typeof peerFields>
+export type NewPeerReviewerInput = Input<typeof peerReviewerFields>
 
 export const disclosureFields = {
   safeguard: field.textarea(4000, {help: 'team.field.safeguardHelp'}),
@@ -25,7 +25,7 @@ export const disclosureFields = {
 export type ImpairmentDisclosureInput = VersionedInput<typeof disclosureFields>
 
 export const auditorRelativeFields = {
-  relation: field.select(relations, 'team.relation'),
+  relation: field.select(auditorKinshipTypes, 'team.relation'),
   name: field.text(160, {label: 'team.field.kinName'}),
   agencyId: field.reference({label: 'team.field.agency'}),
   post: field.text(160, {optional: true}),

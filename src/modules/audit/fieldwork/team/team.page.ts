@@ -1,6 +1,6 @@
 import {can, type Translate} from '#core'
 import {formatDay, fullName} from '#thai'
-import {confirmButton, type PageReader, pageHead} from '#web'
+import {confirmButton, type PageViewerContext, pageHead} from '#web'
 import {auditorPath} from '../../planning/auditor/auditor.ts'
 import {engagementBadge, formatEngagementNumber} from '../engagement/engagement.page.ts'
 import {engagementPath, engagementsPath, isEngagementOver} from '../engagement/engagement.ts'
@@ -16,7 +16,7 @@ export function teamPage(
   read: TeamPageData & {mayAffirm: boolean},
   conflictedIds: ReadonlySet<string>,
   ownId: string | null,
-  reader: PageReader,
+  reader: PageViewerContext,
 ) {
   const {engagement, file, auditors, impairments} = read
   const {ability, t} = reader
@@ -69,7 +69,7 @@ const isNow = ({fromDay, toDay}: EngagementDetailRow, today: string) =>
   isMembershipActiveOn({fromDay: fromDay ?? '', toDay}, today)
 
 /** Builds the notice that names the current members who are barred by an impairment and must leave the team. */
-function buildBarredNotices({file, impairments}: TeamPageData, {today, t}: PageReader) {
+function buildBarredNotices({file, impairments}: TeamPageData, {today, t}: PageViewerContext) {
   const barred = new Set(impairments.filter(({bars}: Impairment) => bars).map(({officialId}) => officialId))
   const names = file.small.member
     .filter((member) => isNow(member, today) && barred.has(member.who ?? ''))
@@ -86,7 +86,7 @@ function buildBarredNotices({file, impairments}: TeamPageData, {today, t}: PageR
 }
 
 /** Builds the team's rows: current members first, then future members, then former members. */
-function buildMemberRows(read: TeamPageData, leads: boolean, {lang, today, t}: PageReader) {
+function buildMemberRows(read: TeamPageData, leads: boolean, {lang, today, t}: PageViewerContext) {
   const {member} = read.file.small
   const path = teamPath(read.engagement.id)
   const rank = (each: EngagementDetailRow) => (isNow(each, today) ? 0 : isActiveOnOrAfter(each, today) ? 1 : 2)
@@ -135,7 +135,7 @@ export const describeUnfinishedWork = (left: UnfinishedWorkCounts, t: Translate)
     .filter((kind) => left[kind] > 0)
     .map((kind) => t(`team.open.${kind}`, {count: left[kind]}))
 
-function peerRow(peer: EngagementDetailRow, path: string | null, {today, t}: PageReader) {
+function peerRow(peer: EngagementDetailRow, path: string | null, {today, t}: PageViewerContext) {
   const {id, whoName, words: text, more: reason, fromDay, toDay} = peer
   const at = reason !== null ? 'over' : isNow(peer, today) ? 'on' : isActiveOnOrAfter(peer, today) ? 'toCome' : 'over'
   return {

@@ -12,10 +12,10 @@ import {
   type Ctx,
   correctionForm,
   correctionReason,
+  createChildEntryLoader,
   field,
   formGroup,
   getPageReader,
-  loadEntry,
   type Routes,
   show,
   withdrawalForm,
@@ -33,7 +33,7 @@ import {impairmentById, listImpairments} from './impairment.store.ts'
 import {impairmentKey} from './impairment.ts'
 import {countMemberUnfinishedWork, findAuditorsWithPossibleConflict, readTeam} from './read-team.ts'
 import * as act from './team.actions.ts'
-import {disclosureFields, peerFields, teamMemberFields} from './team.fields.ts'
+import {disclosureFields, peerReviewerFields, teamMemberFields} from './team.fields.ts'
 import {describeUnfinishedWork, teamPage} from './team.page.ts'
 import {listEngagementPeers, listTeamMemberships} from './team.store.ts'
 import {teamPath} from './team.ts'
@@ -65,7 +65,7 @@ export function teamRoutes(router: Routes, deps: Deps): void {
     run: (tx, {id}, _, {version, param}) => act.changeTeamLead(tx, id, param('member'), {version}),
     flash: 'team.said.leadChanged',
   })
-  const loadMember = loadEntry(deps, load, namedMembers, 'member')
+  const loadMember = createChildEntryLoader(deps, load, namedMembers, 'member')
   form('removal', {
     path: `${teamRoute}/members/:member/removal`,
     load: loadMember,
@@ -192,14 +192,14 @@ export function teamRoutes(router: Routes, deps: Deps): void {
   form('peer', {
     path: `${teamRoute}/peers/new`,
     postTo: `${teamRoute}/peers`,
-    fields: peerFields,
+    fields: peerReviewerFields,
     values: () => ({fromDay: clock.today()}),
     version: () => 0,
     check: validateDateRangeOrder,
     run: (tx, {id}, input) => act.appointPeerReviewer(tx, id, input),
     flash: 'team.said.peerNamed',
   })
-  const loadPeer = loadEntry(deps, load, listEngagementPeers, 'peer')
+  const loadPeer = createChildEntryLoader(deps, load, listEngagementPeers, 'peer')
   form('peerEnd', {
     path: `${teamRoute}/peers/:peer/end`,
     load: loadPeer,

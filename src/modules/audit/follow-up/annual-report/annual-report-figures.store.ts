@@ -12,7 +12,7 @@ import {findAnnualPlanByYear, listAnnualPlanEditions} from '../../planning/plan/
 import {loadCarryOverOutcomes} from '../../planning/plan/carry-over.store.ts'
 import {listPlanEditionItems} from '../../planning/plan/plan-item.store.ts'
 import {listFindingDebts} from '../finding/balance.ts'
-import {readFindingsOn, readPeriodBalances} from '../finding/opening-balance.store.ts'
+import {loadFindingsAsOfDate, readPeriodBalances} from '../finding/opening-balance.store.ts'
 import {loadSeverityLevels} from '../finding/severity.ts'
 import {loadTortTotals} from '../tort/tort-totals.store.ts'
 import {findPreviousYearEndBalance} from './annual-report.store.ts'
@@ -180,7 +180,7 @@ export async function calculateAnnualAuditFigures(
 
 async function findingFigures(db: Reader, span: AnnualReportPeriod) {
   const {from, asOf} = span
-  const all = await readFindingsOn(db, span.unitId, asOf)
+  const all = await loadFindingsAsOfDate(db, span.unitId, asOf)
   const issued = all.filter(({source, issuedOn}) => source === 'own' && (issuedOn ?? '') >= from)
   const open = all.filter(({closedOn}) => closedOn === null)
   const aged = Map.groupBy(open, ({issuedOn}) => findingAgeBand(daysBetween(issuedOn ?? asOf, asOf)))

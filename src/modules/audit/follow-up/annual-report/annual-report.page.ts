@@ -1,9 +1,9 @@
 import {can, canSome, type Deps, type Translate} from '#core'
 import {decisionStateBadge} from '#services/approvals'
 import {type RecordTimeline, toHistoryViewModel} from '#services/history'
-import {plainList} from '#services/lists'
+import {defineSimpleListPage} from '#services/lists'
 import {formatBaht, formatDay} from '#thai'
-import {fact, type PageReader, type Panel, pageHead} from '#web'
+import {fact, type PageViewerContext, type Panel, pageHead} from '#web'
 import {reportTones} from '../../approval.ts'
 import {fieldworkTabs} from '../../fieldwork/engagement/work-tabs.ts'
 import type {ApprovalRequestSummary} from '../../paper-refs.ts'
@@ -35,7 +35,7 @@ export const annualReportCrumbs = (t: Translate) => [{label: t('annualReport.man
 
 /** The list of annual reports (`/audit/annual-reports`). */
 export const annualReportList = (deps: Deps) =>
-  plainList(deps, {
+  defineSimpleListPage(deps, {
     path: annualReportsPath,
     messages: 'annualReport',
     todo: 'annualReport.noneTodo',
@@ -97,7 +97,7 @@ export const buildAnnualReportPageShell = ({row, papers, panels, history}: Annua
 })
 
 /** Builds the page of one annual report (`/audit/annual-reports/:id`). */
-export function annualReportPage(read: AnnualReportPageData, figures: AnnualAuditFigures, reader: PageReader) {
+export function annualReportPage(read: AnnualReportPageData, figures: AnnualAuditFigures, reader: PageViewerContext) {
   const {row} = read
   const {ability, lang, t} = reader
   const path = annualReportPath(row.id)

@@ -20,7 +20,7 @@ export const visibleAnnualReports = (db: Reader, ability: Ability): Promise<Annu
 /** Loads an annual report without a permission check, for generating documents. */
 export const annualReportById = (db: Reader, id: string) => rowById(db, 'annualAuditReport', id)
 
-export const annualReportOfYear = (db: Reader, unitId: string, year: number) =>
+export const findAnnualReportByYear = (db: Reader, unitId: string, year: number) =>
   db
     .selectFrom('annualAuditReport')
     .selectAll()

@@ -1,7 +1,7 @@
 // The audit unit's annual report: its parts, and the figures taken from the records.
 
 import type {Translate} from '#core'
-import {type AcceptedBy, frozenJsonReader} from '#lib'
+import {type AssertSchemaAccepts, createImmutableJsonReader} from '#lib'
 import type {UnitStatus} from '#services/handover'
 import type {Day} from '#thai'
 import {type CarryOverOutcome, formatCarryOverOutcome} from '../../planning/plan/annual-audit-plan.ts'
@@ -131,7 +131,6 @@ export type AnnualAuditFigures = {
   secondLooks: number
 }
 
-export const readAnnualFigures = frozenJsonReader<AcceptedBy<typeof annualFiguresSchema, AnnualAuditFigures>>(
-  'annual figures',
-  annualFiguresSchema,
-)
+export const readAnnualFigures = createImmutableJsonReader<
+  AssertSchemaAccepts<typeof annualFiguresSchema, AnnualAuditFigures>
+>('annual figures', annualFiguresSchema)

@@ -2,7 +2,7 @@
 import type {LivePage} from '#services/live-pages'
 import {formatNumber} from '#thai'
 import {listOpenAuditUnits} from '../../planning/auditor/auditor.store.ts'
-import {annualReportOfYear} from './annual-report.store.ts'
+import {findAnnualReportByYear} from './annual-report.store.ts'
 import {isAnnualReportFromPaper} from './annual-report.ts'
 import {calculateAnnualAuditFigures} from './annual-report-figures.store.ts'
 
@@ -13,7 +13,7 @@ const tables = {
 
 export const auditResultsLivePage: LivePage = async ({deps, db, provinceId, fiscalYear, on, t}) => {
   const unit = (await listOpenAuditUnits(db)).find((each) => each.provinceId === provinceId)
-  const report = unit && (await annualReportOfYear(db, unit.id, fiscalYear))
+  const report = unit && (await findAnnualReportByYear(db, unit.id, fiscalYear))
   // Show nothing if that year's annual report was written on paper and only its scan was entered. Mukda then has
   // records for at most part of the year, so its counts would be wrong.
   if (report && isAnnualReportFromPaper(report)) return null

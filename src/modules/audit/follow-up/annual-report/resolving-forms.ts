@@ -1,8 +1,8 @@
 import {can} from '#core'
 import type {FormToFixBreach, FormToFixBreachContext} from '#core/rules'
-import {findFormToCorrectSignature, findSignatureForm} from '#services/approvals'
+import {findFormToCorrectSignature, findPendingSignatureForm} from '#services/approvals'
 import {findPaperEntryFormPath} from '../../paper-entry-form.ts'
-import {annualReportOfYear} from './annual-report.store.ts'
+import {findAnnualReportByYear} from './annual-report.store.ts'
 import {annualReportPath, annualReportsPath, missingAnnualReportParts} from './annual-report.ts'
 
 const subject = 'AnnualAuditReport'
@@ -16,14 +16,14 @@ export async function findFormToFixAnnualReportBreach(
   context: FormToFixBreachContext,
 ): Promise<FormToFixBreach> {
   const {deps, caller, unitId} = context
-  const report = await annualReportOfYear(deps.db, unitId ?? '', fiscalYear)
+  const report = await findAnnualReportByYear(deps.db, unitId ?? '', fiscalYear)
   if (!report) return `${annualReportsPath}/new?year=${fiscalYear}`
   const {id, state, notedOn} = report
   const path = annualReportPath(id)
   const forHead = {isAllowed: can(caller.ability, 'propose', subject, {id, unitId}), role: 'chief-auditor'} as const
   if (state === 'draft' && notedOn === null)
     return missingAnnualReportParts(report).length > 0 ? `${path}/edit` : {href: `${path}/proposal`, ...forHead}
-  if (notedOn === null) return findSignatureForm(subject, id, context)
+  if (notedOn === null) return findPendingSignatureForm(subject, id, context)
   const correction = await findPaperEntryFormPath(deps.db, {subject, id}, 'annual-report-noted')
   return correction ? {href: correction, ...forHead} : findFormToCorrectSignature(subject, id, context)
 }

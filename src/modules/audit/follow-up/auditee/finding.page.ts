@@ -2,7 +2,7 @@ import {can} from '#core'
 import type {SuccessorUnit} from '#modules/personnel'
 import type {FileView} from '#services/files'
 import {daysBetween, formatDay} from '#thai'
-import {confirmButton, fact, type PageReader} from '#web'
+import {confirmButton, fact, type PageViewerContext} from '#web'
 import {buildResponseView} from '../finding/answer/answer.page.ts'
 import {formatFindingAmounts} from '../finding/balance.ts'
 import {buildFindingEditionView} from '../finding/edition/edition.page.ts'
@@ -12,12 +12,12 @@ import {isCorrectiveActionUnderWay, isFindingInFollowUp, isGovernorOrderEntry} f
 import type {FindingEditionTable, FindingResponseTable, FollowUpKind, FollowUpTable} from '../finding/tables.ts'
 import {formatAgencyMergerNote, hasDeadline} from './notice.page.ts'
 import {
+  agencyAuditsPath,
   agencyFindingPath,
   agencyFindingState,
   agencyFindingTones,
   agencyProgressPercent,
-  noticePath,
-  noticesPath,
+  auditeeNoticePath,
   responsesPath,
 } from './notice.ts'
 import {canSubmitFindingResponse} from './response.actions.ts'
@@ -35,7 +35,7 @@ type CompletionPageData = {finding: FollowUpFindingRow; followUps: readonly Foll
  */
 const supersedingKinds = new Set<FollowUpKind>(['progress', 'done-returned', 'verified', 'not-verified', 'reopened'])
 
-function buildCompletionView({finding, followUps, headed}: CompletionPageData, {ability, t}: PageReader) {
+function buildCompletionView({finding, followUps, headed}: CompletionPageData, {ability, t}: PageViewerContext) {
   const waits = isFindingInFollowUp(finding) && finding.doneAwaitsHeadOn !== null
   const confirms = waits && can(ability, 'confirm', 'Finding', finding)
   const path = `${agencyFindingPath(finding.id)}/completion`
@@ -97,7 +97,7 @@ const kindsWithText = new Set<FollowUpKind>([
  */
 const agencyStepKinds = new Set<FollowUpKind>(['progress', 'done-confirmed', 'done-returned', 'extension-asked'])
 
-function buildStepRow(row: FollowUpTable, files: ReadonlyMap<string, FileView[]>, {t}: PageReader) {
+function buildStepRow(row: FollowUpTable, files: ReadonlyMap<string, FileView[]>, {t}: PageViewerContext) {
   return {
     what: t(`followUp.kind.${row.kind}`),
     who: agencyStepKinds.has(row.kind)
@@ -113,7 +113,7 @@ function buildStepRow(row: FollowUpTable, files: ReadonlyMap<string, FileView[]>
 }
 
 /** The page of an issued finding: what was found, the agency's response, and the progress. */
-export function agencyFindingPage(read: AgencyFindingPageData, reader: PageReader) {
+export function agencyFindingPage(read: AgencyFindingPageData, reader: PageViewerContext) {
   const {finding, responses, followUps, files, successor} = read
   const {ability, t} = reader
   const path = agencyFindingPath(finding.id)
@@ -131,10 +131,10 @@ export function agencyFindingPage(read: AgencyFindingPageData, reader: PageReade
   return {
     title: finding.title,
     crumbs: [
-      {label: t('auditee.title'), href: noticesPath},
+      {label: t('auditee.title'), href: agencyAuditsPath},
       ...(finding.engagementId === null
         ? []
-        : [{label: finding.engagementTitle ?? '', href: noticePath(finding.engagementId)}]),
+        : [{label: finding.engagementTitle ?? '', href: auditeeNoticePath(finding.engagementId)}]),
       {label: t('auditee.finding.one'), href: null},
     ],
     badge: {tone: agencyFindingTones[state], label: t(`auditee.finding.state.${state}`)},
@@ -179,7 +179,7 @@ export function agencyFindingPage(read: AgencyFindingPageData, reader: PageReade
 }
 
 /** Returns a warning for the agency if the finding was withdrawn, or was amended and needs a new response. */
-function changedText({finding, editions}: AgencyFindingPageData, t: PageReader['t']): string | null {
+function changedText({finding, editions}: AgencyFindingPageData, t: PageViewerContext['t']): string | null {
   const last = editions.at(-1)
   if (!last || (last.kind === 'amendment' && finding.state !== 'issued')) return null
   return t(`edition.told.${last.kind}`, {
@@ -189,7 +189,7 @@ function changedText({finding, editions}: AgencyFindingPageData, t: PageReader['
   })
 }
 
-const removalButton = ({id, name}: FileView, path: string, t: PageReader['t']) =>
+const removalButton = ({id, name}: FileView, path: string, t: PageViewerContext['t']) =>
   confirmButton(
     {
       action: `${path}/response/files/${id}/removal`,
@@ -200,12 +200,12 @@ const removalButton = ({id, name}: FileView, path: string, t: PageReader['t']) =
     t,
   )
 
-function buildFactRows(finding: FollowUpFindingRow, {lang, t}: PageReader) {
+function buildFactRows(finding: FollowUpFindingRow, {lang, t}: PageViewerContext) {
   const day = (of: string | null) => of && formatDay(of, lang, 'long')
   return [
     fact(t('audit.agency'), finding.agencyName),
     fact(t('auditee.finding.from'), finding.engagementTitle ?? t(`followUp.source.${finding.source}`), {
-      href: finding.engagementId === null ? null : noticePath(finding.engagementId),
+      href: finding.engagementId === null ? null : auditeeNoticePath(finding.engagementId),
       note: finding.sourceLetter,
     }),
     fact(t('auditee.finding.issuedOn'), day(finding.issuedOn)),
@@ -223,7 +223,7 @@ function buildFactRows(finding: FollowUpFindingRow, {lang, t}: PageReader) {
   ]
 }
 
-const confirmationButton = ({version}: FindingResponseTable, path: string, t: PageReader['t']) =>
+const confirmationButton = ({version}: FindingResponseTable, path: string, t: PageViewerContext['t']) =>
   confirmButton(
     {
       action: `${path}/confirmation`,

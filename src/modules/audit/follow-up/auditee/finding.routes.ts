@@ -12,10 +12,14 @@ import {
   listFindingFollowUps,
   listFindingResponses,
 } from '../finding/follow-up/follow-up.store.ts'
-import {isCorrectiveActionUnderWay, isFindingInFollowUp, progressFilesSubject} from '../finding/follow-up/follow-up.ts'
+import {
+  isCorrectiveActionUnderWay,
+  isFindingInFollowUp,
+  progressReportFilesSubject,
+} from '../finding/follow-up/follow-up.ts'
 import {agencyFindingPage} from './finding.page.ts'
 import {hasAgencyHeadAccount, listAgencyEngagementFindings} from './notice.store.ts'
-import {agencyFindingPath, needsAgencyResponse, noticesPath} from './notice.ts'
+import {agencyAuditsPath, agencyFindingPath, needsAgencyResponse} from './notice.ts'
 import {
   confirmCompletion,
   confirmResponse,
@@ -67,7 +71,7 @@ export function agencyFindingRoutes(router: Routes, deps: Deps): void {
     keyOf: (name) => `auditee.${name}Form`,
     load: (ctx) => loadFinding(ctx, deps),
     above: ({id, title}, t) => [
-      {label: t('auditee.title'), href: noticesPath},
+      {label: t('auditee.title'), href: agencyAuditsPath},
       {label: title, href: agencyFindingPath(id)},
     ],
   })
@@ -196,7 +200,7 @@ async function showFinding(ctx: Ctx, deps: Deps): Promise<void> {
         ? []
         : (await listFindingEditions(db, finding.id)).filter(({state}) => state === 'issued'),
     files: new Map([
-      ...(await filesOf(progressFilesSubject, followUps)),
+      ...(await filesOf(progressReportFilesSubject, followUps)),
       ...(await filesOf(responseFilesSubject, responses)),
     ]),
     successor: finding.agencyClosedOn === null ? null : await findSuccessorUnit(db, finding.agencyId),

@@ -1,21 +1,21 @@
 import type {SuccessorUnit} from '#modules/personnel'
 import {daysBetween, formatDay} from '#thai'
-import {buildPager, callout, fact, type PageReader, pageHead, withQuery} from '#web'
+import {buildPager, callout, fact, type PageViewerContext, pageHead, withQuery} from '#web'
 import type {DocumentRequestTable} from '../../fieldwork/engagement/tables.ts'
 import {documentRequestBadge} from '../../fieldwork/request/document-request.page.ts'
 import type {DocumentRequestRow} from '../../fieldwork/request/document-request.store.ts'
 import type {AgencyFindingRow, listOrdersToAgency, NoticeRow} from './notice.store.ts'
 import {
+  agencyAuditStatusTones,
+  agencyAuditsPath,
   agencyFindingPath,
   agencyFindingState,
   agencyFindingTones,
   agencyProgressPercent,
   agencyRequestPath,
+  auditeeNoticePath,
   getAuditStatusForAgency,
   needsAgencyResponse,
-  noticePath,
-  noticesPath,
-  noticeTones,
   responsesPath,
 } from './notice.ts'
 
@@ -23,12 +23,12 @@ export const noticePageSize = 50
 /** The maximum number of pending document requests, and of open findings, on the agency's start page. */
 export const maxPendingAgencyItems = 100
 
-const statusBadge = (row: Pick<NoticeRow, 'state' | 'kind' | 'reportDecidedOn'>, {t}: PageReader) => {
+const statusBadge = (row: Pick<NoticeRow, 'state' | 'kind' | 'reportDecidedOn'>, {t}: PageViewerContext) => {
   const state = getAuditStatusForAgency(row)
-  return {tone: noticeTones[state], label: t(`auditee.state.${state}`)}
+  return {tone: agencyAuditStatusTones[state], label: t(`auditee.state.${state}`)}
 }
 
-const requestItem = (row: DocumentRequestTable, {today, t}: PageReader) => ({
+const requestItem = (row: DocumentRequestTable, {today, t}: PageViewerContext) => ({
   id: row.id,
   href: agencyRequestPath(row.id),
   what: row.what,
@@ -42,7 +42,7 @@ export const hasDeadline = (state: ReturnType<typeof agencyFindingState>): boole
   !['closed', 'withdrawn', 'being-checked', 'verified'].includes(state)
 
 /** A finding in a list: what the agency has to do next, and how much time it has. */
-function findingItem(row: AgencyFindingRow & {owed?: number | null}, {today, t}: PageReader) {
+function findingItem(row: AgencyFindingRow & {owed?: number | null}, {today, t}: PageViewerContext) {
   const waiting = row.waitingId === null ? null : {returnedOn: row.waitingReturnedOn}
   const state = agencyFindingState(row, waiting)
   const open = hasDeadline(state)
@@ -81,11 +81,11 @@ type ListRead = {
 /**
  * Builds the agency's start page: the audits it was notified of, its pending document requests and its open findings.
  */
-export function agencyAuditsPage({notices, requests, findings, owing, onFirst}: ListRead, reader: PageReader) {
+export function agencyAuditsPage({notices, requests, findings, owing, onFirst}: ListRead, reader: PageViewerContext) {
   const {t} = reader
   const shown = notices.slice(0, noticePageSize)
   const last = shown.at(-1)
-  const next = notices.length > noticePageSize && last ? withQuery(noticesPath, {before: last.id}) : null
+  const next = notices.length > noticePageSize && last ? withQuery(agencyAuditsPath, {before: last.id}) : null
   const unanswered = findings.find((row) => row.engagementId !== null && needsAgencyResponse(row))?.engagementId
   const announced = shown.filter((row) => getAuditStatusForAgency(row) === 'notified').map(({title}) => title)
   const upcoming =
@@ -94,14 +94,14 @@ export function agencyAuditsPage({notices, requests, findings, owing, onFirst}: 
     ...pageHead(t('auditee.title')),
     upcoming: onFirst ? upcoming : null,
     lead: t('auditee.lead', {requests: requests.length, findings: findings.length}),
-    sentRequests: last ? (shown.length === 1 && onFirst ? `${noticePath(last.id)}#requests` : '#notices') : null,
+    sentRequests: last ? (shown.length === 1 && onFirst ? `${auditeeNoticePath(last.id)}#requests` : '#notices') : null,
     requests: requests.map((row) => ({...requestItem(row, reader), agency: row.agencyName, from: row.engagementTitle})),
     findings: [...findings.slice(0, maxPendingAgencyItems), ...owing].map((row) => findingItem(row, reader)),
     respond: unanswered ? responsesPath(unanswered) : null,
     more: findings.length > maxPendingAgencyItems ? t('auditee.moreFindings', {count: maxPendingAgencyItems}) : null,
     items: shown.map((row) => ({
       id: row.id,
-      href: noticePath(row.id),
+      href: auditeeNoticePath(row.id),
       title: row.title,
       agency: row.agencyName,
       letter: row.noticeLetter,
@@ -110,7 +110,7 @@ export function agencyAuditsPage({notices, requests, findings, owing, onFirst}: 
     })),
     next,
     total: onFirst && next === null ? shown.length : null,
-    pager: buildPager(onFirst ? null : noticesPath, next),
+    pager: buildPager(onFirst ? null : agencyAuditsPath, next),
     empty: {why: t('auditee.none'), todo: t('auditee.noneTodo'), action: null},
   }
 }
@@ -122,7 +122,7 @@ export function agencyAuditsPage({notices, requests, findings, owing, onFirst}: 
 export const formatAgencyMergerNote = (
   {agencyName, agencyClosedOn}: {agencyName: string; agencyClosedOn: string | null},
   successor: SuccessorUnit | null,
-  {lang, t}: PageReader,
+  {lang, t}: PageViewerContext,
 ): string | null => {
   if (agencyClosedOn === null) return null
   const day = formatDay(agencyClosedOn, lang, 'long')
@@ -140,7 +140,10 @@ type NoticeRead = {
   successor: SuccessorUnit | null
 }
 
-export function noticePage({notice, requests, findings, orders, since, successor}: NoticeRead, reader: PageReader) {
+export function noticePage(
+  {notice, requests, findings, orders, since, successor}: NoticeRead,
+  reader: PageViewerContext,
+) {
   const {lang, t} = reader
   const items = since
     .filter(({findingId}) => findings.some(({id}) => id === findingId))
@@ -148,7 +151,7 @@ export function noticePage({notice, requests, findings, orders, since, successor
   const dayFact = (label: string, day: string | null, note: string | null = null) =>
     day === null ? [] : [fact(t(label), formatDay(day, lang, 'long'), {note})]
   return {
-    ...pageHead(notice.title, {label: t('auditee.title'), href: noticesPath}),
+    ...pageHead(notice.title, {label: t('auditee.title'), href: agencyAuditsPath}),
     badge: statusBadge(notice, reader),
     lead: t('auditee.notice.lead', {agency: notice.agencyName, year: notice.fiscalYear}),
     draftWithdrawn:

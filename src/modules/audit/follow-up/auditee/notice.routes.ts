@@ -44,7 +44,7 @@ import {
   listOrdersToAgency,
   visibleNotice,
 } from './notice.store.ts'
-import {agencyRequestPath, noticePath, noticesPath} from './notice.ts'
+import {agencyAuditsPath, agencyRequestPath, auditeeNoticePath} from './notice.ts'
 import {filesField} from './response.fields.ts'
 
 /** A document request on the agency's side: shown and answered on one page. */
@@ -79,8 +79,8 @@ async function requestPage(ctx: Ctx, deps: Deps, row: DocumentRequestRow, {form,
   return {
     title,
     crumbs: [
-      {label: t('auditee.title'), href: noticesPath},
-      {label: row.engagementTitle, href: noticePath(row.engagementId)},
+      {label: t('auditee.title'), href: agencyAuditsPath},
+      {label: row.engagementTitle, href: auditeeNoticePath(row.engagementId)},
       {label: t('auditee.request.one'), href: null},
     ],
     badge: documentRequestBadge(row, today, t),
@@ -106,17 +106,17 @@ async function requestPage(ctx: Ctx, deps: Deps, row: DocumentRequestRow, {form,
     refused: refused && callout('attention', t(refused.key, refused.values)),
     action: open ? `${agencyRequestPath(row.id)}/delivery` : null,
     verb: t(row.deliveredOn === null ? 'auditee.delivery.submit' : 'auditee.delivery.more'),
-    back: noticePath(row.engagementId),
+    back: auditeeNoticePath(row.engagementId),
     form,
   }
 }
 
 /** Routes for the audited agency: its audit notices, document requests and findings. */
 export function auditeeRoutes(router: Routes, deps: Deps): void {
-  listRoutes(router, deps, {path: noticesPath, view: 'audit/auditee/index', page: (ctx) => loadList(ctx, deps)})
+  listRoutes(router, deps, {path: agencyAuditsPath, view: 'audit/auditee/index', page: (ctx) => loadList(ctx, deps)})
   agencyRequestRoutes(router, deps)
   agencyFindingRoutes(router, deps)
-  router.get(noticePath(':id'), (ctx) => showNotice(ctx, deps))
+  router.get(auditeeNoticePath(':id'), (ctx) => showNotice(ctx, deps))
 }
 
 async function loadList(ctx: Ctx, deps: Deps) {
@@ -141,7 +141,7 @@ async function showNotice(ctx: Ctx, deps: Deps): Promise<void> {
   const id = idParam(ctx)
   const notice = orNotFound(await visibleNotice(db, reader.ability, id))
   if (notice.destroyedOn) {
-    const above = {label: reader.t('auditee.title'), href: noticesPath}
+    const above = {label: reader.t('auditee.title'), href: agencyAuditsPath}
     return showDestroyedEngagement(ctx, deps, notice, notice.destroyedOn, above)
   }
   const read = {

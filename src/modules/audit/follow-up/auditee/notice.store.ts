@@ -9,7 +9,7 @@ import {listEngagementReports, listReportOrders} from '../../fieldwork/report/re
 import {latestResponseSubquery} from '../finding/answer/answer.store.ts'
 import {calculateFindingBalance} from '../finding/balance.ts'
 import {balanceColumns, listEngagementFindings} from '../finding/finding.store.ts'
-import {notCompletedSql, openFindingStates} from '../finding/follow-up/follow-up.ts'
+import {correctiveActionIncompleteSql, openFindingStates} from '../finding/follow-up/follow-up.ts'
 
 /**
  * Builds the query for engagements as the audited agency sees them. It selects only the details that the auditors have
@@ -187,7 +187,7 @@ const countWaiting = cachedQuery((db: Reader, {rows, today}: {rows: SqlCondition
       sum(prepared).as('toConfirm'),
       sum(sql`${ref('finding.doneAwaitsHeadOn')} is not null`).as('doneToConfirm'),
       sum(
-        sql`${ref('finding.state')} <> 'issued' and ${ref('finding.dueOn')} < ${today} and ${sql.raw(notCompletedSql)}`,
+        sql`${ref('finding.state')} <> 'issued' and ${ref('finding.dueOn')} < ${today} and ${sql.raw(correctiveActionIncompleteSql)}`,
       ).as('overdue'),
     ])
     .where(rows)

@@ -4,11 +4,11 @@ import type {EngagementTable} from '../../fieldwork/engagement/tables.ts'
 import {isFindingInFollowUp} from '../finding/follow-up/follow-up.ts'
 import type {FindingTable} from '../finding/tables.ts'
 
-export const noticesPath = '/audits'
-export const noticePath = (engagementId: string): string => `${noticesPath}/${engagementId}`
-export const responsesPath = (engagementId: string): string => `${noticePath(engagementId)}/responses`
-export const agencyRequestPath = (id: string): string => `${noticesPath}/requests/${id}`
-export const agencyFindingPath = (id: string): string => `${noticesPath}/findings/${id}`
+export const agencyAuditsPath = '/audits'
+export const auditeeNoticePath = (engagementId: string): string => `${agencyAuditsPath}/${engagementId}`
+export const responsesPath = (engagementId: string): string => `${auditeeNoticePath(engagementId)}/responses`
+export const agencyRequestPath = (id: string): string => `${agencyAuditsPath}/requests/${id}`
+export const agencyFindingPath = (id: string): string => `${agencyAuditsPath}/findings/${id}`
 
 export type AuditStatusForAgency =
   | 'notified'
@@ -43,7 +43,7 @@ export const getAuditStatusForAgency = ({
 }: Pick<EngagementTable, 'state' | 'kind' | 'reportDecidedOn'>): AuditStatusForAgency =>
   state === 'final-report' && kind !== 'consulting' && reportDecidedOn === null ? 'response' : states[state]
 
-export const noticeTones = {
+export const agencyAuditStatusTones = {
   notified: 'info',
   audited: 'info',
   response: 'attention',

@@ -13,7 +13,11 @@ import {
   listFindingFollowUps,
   listFindingResponses,
 } from '../finding/follow-up/follow-up.store.ts'
-import {isCorrectiveActionUnderWay, isFindingInFollowUp, progressFilesSubject} from '../finding/follow-up/follow-up.ts'
+import {
+  isCorrectiveActionUnderWay,
+  isFindingInFollowUp,
+  progressReportFilesSubject,
+} from '../finding/follow-up/follow-up.ts'
 import type {FindingResponseTable, FindingTable} from '../finding/tables.ts'
 import type {ResponseInput} from './response.fields.ts'
 import {findCurrentResponses} from './response.ts'
@@ -217,7 +221,12 @@ export async function reportFindingProgress(
     {onDay: tx.today, words: text, percent},
     {state: 'in-progress', ...progressChanges(tx, finding, percent)},
   )
-  return attachUploads(tx, uploads, {subject: progressFilesSubject, subjectId: row, unitId: finding.unitId, earlier})
+  return attachUploads(tx, uploads, {
+    subject: progressReportFilesSubject,
+    subjectId: row,
+    unitId: finding.unitId,
+    earlier,
+  })
 }
 
 /**

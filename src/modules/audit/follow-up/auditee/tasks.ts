@@ -3,7 +3,7 @@ import {canSome} from '#core'
 import {buildSummaryTask, type ReadTasks, type Task} from '#services/tasks'
 import {countUndeliveredRequests, listUndeliveredRequests} from '../../fieldwork/request/document-request.store.ts'
 import {countAgencyPendingFindings, listAgencyOpenFindings} from './notice.store.ts'
-import {agencyFindingPath, agencyFindingState, agencyRequestPath, noticesPath} from './notice.ts'
+import {agencyAuditsPath, agencyFindingPath, agencyFindingState, agencyRequestPath} from './notice.ts'
 
 const maxTasks = 200
 
@@ -27,7 +27,7 @@ export const agencyTasks: ReadTasks = async ({db, clock}, {ability}) => {
     hasCalendarEntry: true,
     notice: what === 'returned' ? what : 'asked',
   })
-  const list = `${noticesPath}#findings`
+  const list = `${agencyAuditsPath}#findings`
   const repeated = (name: string, count: number, href = list) =>
     buildSummaryTask(`auditee.tile.${name}`, count, href, {notice: 'none'})
   const toConfirm = (name: string, count: number, state: string) => {
@@ -38,7 +38,7 @@ export const agencyTasks: ReadTasks = async ({db, clock}, {ability}) => {
     return buildSummaryTask(`auditee.tile.${name}`, count, list, {notice: 'decide', kind: 'signature', ...named})
   }
   return [
-    ...repeated('requests', owed.count, `${noticesPath}#requests`),
+    ...repeated('requests', owed.count, `${agencyAuditsPath}#requests`),
     ...repeated('toAnswer', counts.toAnswer),
     ...toConfirm('toConfirm', counts.toConfirm, 'to-confirm'),
     ...toConfirm('doneToConfirm', counts.doneToConfirm, 'done-to-confirm'),

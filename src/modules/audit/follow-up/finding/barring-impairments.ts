@@ -5,7 +5,7 @@ import {can, hasRole, type Reader, type Tx} from '#core'
 import {forbidden} from '#lib'
 import {findSuccessorUnit} from '#modules/personnel'
 import type {Day} from '#thai'
-import {type EngagementStart, listEngagementStarts} from '../../fieldwork/engagement/engagement.store.ts'
+import {type EngagementStart, listEngagementStartDates} from '../../fieldwork/engagement/engagement.store.ts'
 import {type Impairment, listImpairmentsPerEngagement} from '../../fieldwork/team/impairment.store.ts'
 import type {FindingTable} from './tables.ts'
 
@@ -16,7 +16,7 @@ type FindingScope = Pick<FindingTable, 'engagementId' | 'agencyId' | 'unitId'>
  * any agency that it merged into are checked. Examples are having worked there within the year before today or before
  * the audit began, and a declared impairment that has not been disclosed to the governor.
  */
-export async function listBarringImpairments(
+export async function listDisqualifyingAuditorImpairments(
   db: Reader,
   finding: FindingScope,
   officialId: string,
@@ -35,7 +35,7 @@ export async function listBarringImpairmentsPerFinding(
 ) {
   const agencyIds = [...new Set(findings.map(({agencyId}) => agencyId))]
   const [engagements, successors] = await Promise.all([
-    listEngagementStarts(db, [...new Set(findings.flatMap(({engagementId}) => engagementId ?? []))]),
+    listEngagementStartDates(db, [...new Set(findings.flatMap(({engagementId}) => engagementId ?? []))]),
     Promise.all(agencyIds.map((id) => findSuccessorUnit(db, id))),
   ])
   const views = findings.map((finding) =>
@@ -76,6 +76,6 @@ export async function assertNotBarredFromFinding(
   finding: FindingScope,
 ): Promise<void> {
   if (actor.officialId === null || !hasRole(actor, 'auditor') || can(ability, 'issue', 'Finding', finding)) return
-  const [bar] = await listBarringImpairments(db, finding, actor.officialId, today)
+  const [bar] = await listDisqualifyingAuditorImpairments(db, finding, actor.officialId, today)
   if (bar) throw forbidden('tort.problem.barred', {what: bar.what})
 }

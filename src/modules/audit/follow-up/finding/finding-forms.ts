@@ -31,11 +31,11 @@ export const findingFormOptions = {
   page: (row: FindingRow, t: Translate) => ({lead: findingName(row, t)}),
 }
 
-export const boardCrumb = (t: Translate) => ({label: t('followUp.board.title'), href: findingsPath})
+export const findingsBoardCrumb = (t: Translate) => ({label: t('followUp.board.title'), href: findingsPath})
 
 /** The breadcrumbs of a form that is reached from the board. */
-export const crumbsFromBoard = ({id, title}: Pick<FindingRow, 'id' | 'title'>, t: Translate) => [
-  boardCrumb(t),
+export const buildFindingFormCrumbs = ({id, title}: Pick<FindingRow, 'id' | 'title'>, t: Translate) => [
+  findingsBoardCrumb(t),
   {label: title, href: findingPath(id)},
 ]
 

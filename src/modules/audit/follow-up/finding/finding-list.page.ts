@@ -1,6 +1,6 @@
 import {can, type Translate} from '#core'
 import {formatDay} from '#thai'
-import {type PageReader, pageHead} from '#web'
+import {type PageViewerContext, pageHead} from '#web'
 import {engagementPath, engagementsPath, isConsulting, isEngagementOver} from '../../fieldwork/engagement/engagement.ts'
 import {engagementTabs} from '../../fieldwork/engagement/engagement-tabs.page.ts'
 import type {EngagementTable, FindingTable} from '../../tables.ts'
@@ -19,7 +19,7 @@ type RowLookups = {severities: readonly string[]; names: ReadonlyMap<string, {na
 export const buildEngagementFindingRows = (
   findings: readonly (FindingTable & FindingResponseSummary)[],
   {severities, names}: RowLookups,
-  {lang, t}: Pick<PageReader, 'lang' | 't'>,
+  {lang, t}: Pick<PageViewerContext, 'lang' | 't'>,
 ) =>
   findings.map((row) => ({
     id: row.id,
@@ -61,7 +61,7 @@ type FindingListData = {
 }
 
 /** Builds the list page of an engagement's findings (`/audit/engagements/:id/findings`). */
-export function engagementFindingsPage({engagement, rows, severities}: FindingListData, reader: PageReader) {
+export function engagementFindingsPage({engagement, rows, severities}: FindingListData, reader: PageViewerContext) {
   const {ability, t} = reader
   const names = new Map(rows.map(({agencyId, agencyName}) => [agencyId, {name: agencyName}]))
   const items = buildEngagementFindingRows(rows, {severities, names}, reader)

@@ -2,8 +2,8 @@
 
 import type {Problem} from '#lib'
 import {field, type Input, type Option, type VersionedInput} from '#web'
-import {buildFieldError, optionalText, optionalTickedValues, requiredText} from '#web/fields'
-import {buildFieldsByName, findingMoneyParts, findingTextParts} from './finding.ts'
+import {buildFieldError, optionalCheckboxValuesSchema, optionalText, requiredText} from '#web/fields'
+import {buildFieldsByName, findingAmountFieldNames, findingTextParts} from './finding.ts'
 
 export const findingTitleField = field.text(240, {label: 'finding.field.title'})
 
@@ -16,12 +16,12 @@ export const severityField = field.custom(
  * Builds select options from values that the office has defined. The `current` value stays available even if the office
  * has removed it.
  */
-export const officeValueOptions = (values: readonly string[], current?: string | null): Option[] =>
+export const buildOfficeDefinedOptions = (values: readonly string[], current?: string | null): Option[] =>
   (current && !values.includes(current) ? [...values, current] : values).map((word) => ({value: word, label: word}))
 
 export const amountField = () => field.money({zero: true}, {optional: true, width: 'medium'})
 
-export const repeatField = field.custom(
+export const repeatedFindingField = field.custom(
   {kind: 'select', label: 'finding.field.repeatOf', optional: true},
   optionalText(500),
 )
@@ -37,17 +37,20 @@ export const findingFields = {
   severity: severityField,
   seriousNotedOn: field.actDay({help: 'finding.form.seriousHelp', optional: true}),
   agencyId: field.reference({label: 'audit.agency'}),
-  repeatOf: repeatField,
+  repeatOf: repeatedFindingField,
   ...buildFieldsByName(findingTextParts, (part) =>
     field.prose(8000, {help: `finding.form.${part}Help`, ...forDraft, rows: part === 'conditionFound' ? 6 : 4}),
   ),
   owner: field.text(240, {help: 'finding.form.ownerHelp', ...forDraft}),
   dueOn: field.plannedDay(forDraft),
-  ...buildFieldsByName(findingMoneyParts, amountField),
-  papers: field.custom({kind: 'checkboxes', help: 'finding.form.papersHelp', optional: true}, optionalTickedValues()),
+  ...buildFieldsByName(findingAmountFieldNames, amountField),
+  papers: field.custom(
+    {kind: 'checkboxes', help: 'finding.form.papersHelp', optional: true},
+    optionalCheckboxValuesSchema(),
+  ),
 }
 
-type Part = 'repeatOf' | (typeof findingTextParts)[number] | (typeof findingMoneyParts)[number]
+type Part = 'repeatOf' | (typeof findingTextParts)[number] | (typeof findingAmountFieldNames)[number]
 type FindingValues = VersionedInput<typeof findingFields>
 
 /** The input for a draft finding. Text parts and amounts without a value can be omitted. */

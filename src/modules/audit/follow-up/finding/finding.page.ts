@@ -1,7 +1,7 @@
 import {can, type Translate} from '#core'
 import {type RecordTimeline, toHistoryViewModel} from '#services/history'
 import {formatDay} from '#thai'
-import {type Crumb, confirmButton, fact, type PageReader, type Panel, pageHead} from '#web'
+import {type Crumb, confirmButton, fact, type PageViewerContext, type Panel, pageHead} from '#web'
 import {engagementPath, engagementsPath, isEngagementOver} from '../../fieldwork/engagement/engagement.ts'
 import type {EngagementTable, FindingEditionTable} from '../../tables.ts'
 import {formatFindingAmounts} from './balance.ts'
@@ -16,7 +16,7 @@ import {
   missingFindingParts,
 } from './finding.ts'
 import type {WorkingPaperCitation} from './finding-reference.store.ts'
-import {followUpView} from './follow-up/follow-up.page.ts'
+import {followUpPanelTemplateName} from './follow-up/follow-up.page.ts'
 import {isFindingInFollowUp} from './follow-up/follow-up.ts'
 import {urgentReportNotice} from './urgent/urgent.page.ts'
 import type {UrgentReportStatus} from './urgent/urgent.ts'
@@ -59,7 +59,7 @@ export const crumbsToFinding = (row: FindingRow, t: Translate): Crumb[] => [
 ]
 
 /** The finding as the audit unit and the governor see it, before and after its issue. */
-export function findingPage(read: FindingPageData, reader: PageReader) {
+export function findingPage(read: FindingPageData, reader: PageViewerContext) {
   const {ability, lang, t} = reader
   const {row, engagement, urgent} = read
   const path = findingPath(row.id)
@@ -113,7 +113,7 @@ export function findingPage(read: FindingPageData, reader: PageReader) {
     memo: urgent === null ? null : `${path}/urgent-report/print`,
     print: `${path}/print`,
     /** The follow-up panel's model, so that the page header can show its pending decisions. */
-    followUp: sections.find(({view}) => view === followUpView)?.model ?? null,
+    followUp: sections.find(({view}) => view === followUpPanelTemplateName)?.model ?? null,
     /** The audit module's own panels, such as the follow-up, which go in the main column. Other panels go beside it. */
     sections,
     panels: read.panels.filter((panel) => !sections.includes(panel)),

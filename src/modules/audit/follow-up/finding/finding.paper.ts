@@ -1,10 +1,10 @@
 import {translator} from '#core'
 import {
+  buildLabelledDocumentBlocks,
   type DocumentBlock,
   type DocumentBody,
   documentCell,
   headingBlock,
-  labelledBlocks,
   numericCell,
 } from '#services/approvals'
 import {formatBaht, formatDay, parseTextIntoBlocks} from '#thai'
@@ -23,7 +23,7 @@ import type {WorkingPaperCitation} from './finding-reference.store.ts'
 const t = translator('th')
 const fieldLabel = (part: string) => t(`finding.field.${part}`)
 
-export const longDay = (day: string | null): string => (day === null ? '-' : formatDay(day, 'th', 'long'))
+export const formatLongDateOrDash = (day: string | null): string => (day === null ? '-' : formatDay(day, 'th', 'long'))
 
 /** A table of the amounts, if there are any. */
 export function findingAmountBlocks(row: FindingRow): DocumentBlock[] {
@@ -59,15 +59,18 @@ export const buildTortTotalsSection = (totals: TortTotals | undefined): Document
  * earlier finding that it repeats. Empty sections are omitted.
  */
 export const findingPartBlocks = (row: FindingRow): DocumentBlock[] =>
-  displayedFindingParts.flatMap((part) => labelledBlocks(fieldLabel(part), row[part]))
+  displayedFindingParts.flatMap((part) => buildLabelledDocumentBlocks(fieldLabel(part), row[part]))
 
 /** One finding within a report. */
 export const findingBlocks = (row: FindingRow & {isProposedDay?: boolean}): DocumentBlock[] => [
   headingBlock(`ข้อตรวจพบที่ ${row.number} ${row.title} (ระดับ${row.severity})`),
   ...findingPartBlocks(row),
   ...findingAmountBlocks(row),
-  ...labelledBlocks('ผู้รับผิดชอบ', `${row.owner ?? '-'} (${row.agencyName})`),
-  ...labelledBlocks('กำหนดแล้วเสร็จ', `${longDay(row.dueOn)}${row.isProposedDay ? ' เมื่อสั่งการตามที่เสนอ' : ''}`),
+  ...buildLabelledDocumentBlocks('ผู้รับผิดชอบ', `${row.owner ?? '-'} (${row.agencyName})`),
+  ...buildLabelledDocumentBlocks(
+    'กำหนดแล้วเสร็จ',
+    `${formatLongDateOrDash(row.dueOn)}${row.isProposedDay ? ' เมื่อสั่งการตามที่เสนอ' : ''}`,
+  ),
 ]
 
 /** Builds the printout of a single finding, for the audit's paper file. */
@@ -85,8 +88,8 @@ export const findingSheet = (
         {label: 'ระดับความสำคัญ', value: row.severity},
         ...(row.repeatOf ? [{label: fieldLabel('repeatOf'), value: row.repeatOf}] : []),
         {label: 'ผู้รับผิดชอบ', value: row.owner ?? '-'},
-        {label: 'กำหนดแล้วเสร็จ', value: longDay(row.dueOn)},
-        {label: 'แจ้งหน่วยรับตรวจเมื่อ', value: longDay(row.issuedOn)},
+        {label: 'กำหนดแล้วเสร็จ', value: formatLongDateOrDash(row.dueOn)},
+        {label: 'แจ้งหน่วยรับตรวจเมื่อ', value: formatLongDateOrDash(row.issuedOn)},
         ...(row.state === 'withdrawn' ? [{label: 'สถานะ', value: t('finding.state.withdrawn')}] : []),
         ...(row.edition === null ? [] : [{label: 'ฉบับที่', value: String(row.edition)}]),
         {label: 'กระดาษทำการอ้างอิง', value: papers.map(({reference}) => reference).join(', ') || '-'},

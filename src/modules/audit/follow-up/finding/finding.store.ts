@@ -156,7 +156,7 @@ export async function nextFindingNumber(db: Writer, engagementId: string): Promi
  */
 export const balanceColumns = (day: Day = '9999-12-31') =>
   [
-    tortRecoveredSql(day).as('recovered'),
+    sumTortPaymentsSql(day).as('recovered'),
     // A finding may have been closed as fully repaid, with no reason needed, and a repayment withdrawn as a mistake
     // after `day`. It then shows a debt on `day` too, so use the reason that was recorded with that withdrawal.
     sql<string | null>`coalesce((select unreturned_reason from follow_up where follow_up.finding_id = finding.id
@@ -165,7 +165,7 @@ export const balanceColumns = (day: Day = '9999-12-31') =>
       and follow_up.kind = 'debt-raised' order by follow_up.id limit 1))`.as('reason'),
   ] as const
 
-export const tortRecoveredSql = (day: Day) => sql<number | null>`(select sum(tort_step.amount) from tort_case
+export const sumTortPaymentsSql = (day: Day) => sql<number | null>`(select sum(tort_step.amount) from tort_case
   join tort_step on tort_step.case_id = tort_case.id where tort_case.finding_id = finding.id
   and tort_step.kind = 'payment' and tort_step.withdrawn_reason is null and tort_step.on_day <= ${day})`
 

@@ -38,7 +38,7 @@ export type FindingPart = (typeof findingParts)[number]
 export const missingFindingParts = (finding: Pick<FindingTable, FindingPart>): FindingPart[] =>
   findingParts.filter((part) => (finding[part] ?? '') === '')
 
-export const findingMoneyParts = ['damage', 'wronglyPaid', 'toReturn', 'returned'] as const
+export const findingAmountFieldNames = ['damage', 'wronglyPaid', 'toReturn', 'returned'] as const
 
 const tones = {
   draft: 'neutral',

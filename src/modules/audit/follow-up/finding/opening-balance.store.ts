@@ -12,7 +12,7 @@ import {findingSnapshotOnDate, loadFollowUpStepsByFinding} from './rule-subject/
  * Loads an audit unit's issued findings with their status as of `asOf`. Later closures, reopenings and repayments are
  * ignored.
  */
-export async function readFindingsOn(db: Reader, unitId: string, asOf: Day) {
+export async function loadFindingsAsOfDate(db: Reader, unitId: string, asOf: Day) {
   const found = await db
     .selectFrom('finding')
     .innerJoin('unit as agency', 'agency.id', 'finding.agencyId')
@@ -43,7 +43,7 @@ export async function readFindingsOn(db: Reader, unitId: string, asOf: Day) {
   })
 }
 
-const sumBalance = (findings: Awaited<ReturnType<typeof readFindingsOn>>): FindingsBalance => ({
+const sumBalance = (findings: Awaited<ReturnType<typeof loadFindingsAsOfDate>>): FindingsBalance => ({
   count: findings.filter(({closedOn}) => closedOn === null).length,
   amount: findings.reduce((sum, finding) => sum + (calculateFindingBalance(finding).outstanding ?? 0), 0),
 })
@@ -52,7 +52,7 @@ const sumBalance = (findings: Awaited<ReturnType<typeof readFindingsOn>>): Findi
  * Calculates an audit unit's open findings and outstanding money at the end of `day`, according to the current records.
  */
 export const readFindingsBalance = async (db: Reader, unitId: string, day: Day): Promise<FindingsBalance> =>
-  sumBalance(await readFindingsOn(db, unitId, day))
+  sumBalance(await loadFindingsAsOfDate(db, unitId, day))
 
 /**
  * Calculates the number of open findings and the money owed at the start and end of a period. Only each finding's
@@ -63,8 +63,8 @@ export async function readPeriodBalances(
   {unitId, from, asOf}: {unitId: string; from: Day; asOf: Day},
   sent: PreviouslyReportedBalance | undefined,
 ): Promise<PeriodBalances> {
-  const atStart = await readFindingsOn(db, unitId, addDays(from, -1))
-  const atEnd = await readFindingsOn(db, unitId, asOf)
+  const atStart = await loadFindingsAsOfDate(db, unitId, addDays(from, -1))
+  const atEnd = await loadFindingsAsOfDate(db, unitId, asOf)
   const closedAtStart = new Set(pluckIds(atStart.filter(({closedOn}) => closedOn !== null)))
   const added = atEnd.filter(({issuedOn}) => (issuedOn ?? '') >= from)
   return {

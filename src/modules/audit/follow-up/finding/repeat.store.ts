@@ -40,7 +40,7 @@ export async function repeatFindingWidget(db: Reader, ability: Ability, finding:
 }
 
 /** Validates the chosen citation of an earlier finding. The citation already stored in `finding` is always accepted. */
-export async function validateRepeatCitation(
+export async function validateEarlierFindingReference(
   {db, ability}: {db: Reader; ability: Ability},
   finding: RepeatFinding,
   chosen: RepeatFinding['repeatOf'],

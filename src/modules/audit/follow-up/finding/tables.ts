@@ -11,7 +11,7 @@ declare module '#core' {
     followUp: FollowUpTable
     sourceReply: ExternalAuditorReplyTable
     engagementReport: EngagementReportTable
-    reportOrder: ReportOrderTable
+    reportOrder: ProposedAgencyOrderTable
     annualAuditReport: AnnualAuditReportTable
   }
 }
@@ -229,7 +229,7 @@ export type EngagementReportTable = AuditRecordedColumns & {
  * An order to an agency that a report proposes to the governor. The order's due date becomes the due date of the
  * findings in `findingIds` (JSON).
  */
-export type ReportOrderTable = {
+export type ProposedAgencyOrderTable = {
   id: string
   reportId: string
   position: number

@@ -5,12 +5,12 @@ import {type Day, formatDay} from '#thai'
 import {
   type Ctx,
   correctionForm,
+  createChildEntryLoader,
   fact,
   field,
   formGroup,
   getPageReader,
   type Input,
-  loadEntry,
   pageHead,
   type Routes,
   withdrawalForm,
@@ -57,7 +57,7 @@ export function referralRoutes(router: Routes, deps: Deps): void {
     load,
     above: (row, t) => [...crumbsToEngagement(row, t), {label: t('auditReferral.many'), href: referralsPath(row.id)}],
   })
-  const loadReferral = loadEntry(deps, load, (db, id) => listEngagementReferrals(db, [id]), 'referral')
+  const loadReferral = createChildEntryLoader(deps, load, (db, id) => listEngagementReferrals(db, [id]), 'referral')
   listRoutes(router, deps, {path: base, view: 'audit/referral/index', page: (ctx) => referralsPage(ctx, deps)})
   form('add', {
     path: `${base}/new`,

@@ -1,11 +1,11 @@
 import {can, hasChangedFields, type Tx} from '#core'
 import {conflict, forbidden, invalid, invalidField, type Keys, notFound} from '#lib'
-import {assertOfficialStays} from '#modules/personnel'
+import {assertOfficialRemainsInUnit} from '#modules/personnel'
 import {type AttachResult, attachUploads} from '#services/files'
 import {fullName} from '#thai'
 import type {Upload} from '#web'
 import {visibleAuditor} from '../../planning/auditor/auditor.store.ts'
-import {assertNotBarredFromFinding, listBarringImpairments} from '../finding/barring-impairments.ts'
+import {assertNotBarredFromFinding, listDisqualifyingAuditorImpairments} from '../finding/barring-impairments.ts'
 import {withDebtIncreaseAlert} from '../finding/debt.actions.ts'
 import {findings} from '../finding/finding.store.ts'
 import type {FindingTable} from '../finding/tables.ts'
@@ -154,7 +154,7 @@ export async function handOverTortCase(
   if (!row) throw conflict('tort.problem.noStep')
   const auditor = await visibleAuditor(tx.db, tx.ability, auditorId)
   if (auditor?.unitId !== row.unitId) throw invalidField('auditorId', 'form.choiceUnknown')
-  await assertOfficialStays(
+  await assertOfficialRemainsInUnit(
     tx.db,
     'auditorId',
     {officialId: auditorId, unitId: row.unitId, name: fullName(auditor)},
@@ -162,7 +162,9 @@ export async function handOverTortCase(
   )
   if (auditorId === row.auditorId) throw invalidField('auditorId', 'tort.problem.inChargeAlready')
   const [bar] =
-    auditorId === tx.actor.officialId ? [] : await listBarringImpairments(tx.db, finding, auditorId, tx.today)
+    auditorId === tx.actor.officialId
+      ? []
+      : await listDisqualifyingAuditorImpairments(tx.db, finding, auditorId, tx.today)
   if (bar) throw invalidField('auditorId', 'tort.problem.otherBarred', {what: bar.what})
   await tortCases.change(tx, row, {auditorId}, 'handed-over', {reason})
 }

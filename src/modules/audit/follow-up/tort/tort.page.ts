@@ -3,7 +3,7 @@ import {type Action, can, type Translate, translator} from '#core'
 import type {FileView} from '#services/files'
 import {type RecordTimeline, toHistoryViewModel} from '#services/history'
 import {type Day, daysBetween, endOfTime, formatBaht, formatDay} from '#thai'
-import {fact, listPage, type PageReader, type PanelLoader, pageHead} from '#web'
+import {fact, listPage, type PageViewerContext, type PanelLoader, pageHead} from '#web'
 import type {Agency} from '../../agencies.ts'
 import {calculateFindingBalance} from '../finding/balance.ts'
 import {type FindingRow, findings} from '../finding/finding.store.ts'
@@ -61,17 +61,18 @@ function moneyFacts({amount, basis, recovered, outstanding}: TortStatus, finding
 export type TortList = {torts: readonly TortSummary[]; closed: boolean; agencies: ReadonlyMap<string, Agency>}
 
 /** The day on which a case was closed, or else the day on which its next step is due. */
-export const tortListDate = (tort: TortSummary): Day | null => tort.closedOn ?? tort.due?.on ?? null
+export const getTortClosedOrDueDate = (tort: TortSummary): Day | null => tort.closedOn ?? tort.due?.on ?? null
 
 /** Sorts open cases by earliest due date, and closed cases by latest closing date. */
 export const sortTortsByDay = (torts: readonly TortSummary[], closed: boolean): TortSummary[] =>
   torts.toSorted(
     (one, other) =>
-      (closed ? -1 : 1) * (tortListDate(one) ?? endOfTime).localeCompare(tortListDate(other) ?? endOfTime),
+      (closed ? -1 : 1) *
+      (getTortClosedOrDueDate(one) ?? endOfTime).localeCompare(getTortClosedOrDueDate(other) ?? endOfTime),
   )
 
 /** The list of open or of closed cases. */
-export function tortsPage({torts, closed, agencies}: TortList, {lang, today, t}: PageReader) {
+export function tortsPage({torts, closed, agencies}: TortList, {lang, today, t}: PageViewerContext) {
   const sum = (part: 'amount' | 'recovered' | 'outstanding') => torts.reduce((all, tort) => all + tort[part], 0)
   const late = torts.filter((tort) => isLate(tort, today)).length
   const sums = {
@@ -96,7 +97,7 @@ export function tortsPage({torts, closed, agencies}: TortList, {lang, today, t}:
     name: tort.title,
     under: [agencies.get(tort.agencyId)?.name, groundlessText(tort, t)].filter(Boolean).join(' · '),
     next: tort.next,
-    day: tortListDate(tort),
+    day: getTortClosedOrDueDate(tort),
     amount: tort.amount,
     recovered: tort.recovered,
     outstanding: tort.outstanding,
@@ -178,7 +179,7 @@ const limitValue = (name: TortLimitName, limits: TortTimeLimits, t: Translate) =
  * Builds the page of a tort case. Details of who may be liable are omitted unless the user has the `confide`
  * permission.
  */
-export function tortPage(read: LoadedTortCase, extras: TortPageExtras, reader: PageReader) {
+export function tortPage(read: LoadedTortCase, extras: TortPageExtras, reader: PageViewerContext) {
   const {finding, row, of, steps} = read
   const {ability, lang, today, t} = reader
   const {limits} = extras
@@ -261,7 +262,7 @@ export function tortPage(read: LoadedTortCase, extras: TortPageExtras, reader: P
   }
 }
 
-function buildNextStepNotice({next, due}: TortStatus, limits: TortTimeLimits, {today, t}: PageReader) {
+function buildNextStepNotice({next, due}: TortStatus, limits: TortTimeLimits, {today, t}: PageViewerContext) {
   if (next === null) return null
   const payload = {stage: next, what: t('tort.nextIs', {what: t(`tort.next.${next}`)}), dueOn: due?.on ?? null}
   if (!due) return {...payload, tone: 'info', when: null, why: null}
@@ -275,7 +276,7 @@ function buildNextStepNotice({next, due}: TortStatus, limits: TortTimeLimits, {t
 }
 
 /** Lists a case's stages for the progress indicator (the partial `way`), omitting stages that the case skipped. */
-function buildStageProgress(taken: readonly TortStepTable[], next: TortStage | null, {lang, t}: PageReader) {
+function buildStageProgress(taken: readonly TortStepTable[], next: TortStage | null, {lang, t}: PageViewerContext) {
   const all = Object.keys(tortStages) as TortStage[]
   const stepOf = (stage: TortStage) =>
     taken.findLast(({kind}) => (tortStages[stage] as readonly TortStepKind[]).includes(kind))

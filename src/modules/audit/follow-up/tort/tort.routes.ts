@@ -10,7 +10,7 @@ import {agenciesById} from '../../agencies.ts'
 import {addDestroyedDataNotice} from '../../disposal/gap.store.ts'
 import {listOwnAuditUnits} from '../../own-unit.ts'
 import {loadAuditorNames, visibleAuditors} from '../../planning/auditor/auditor.store.ts'
-import {assertNotBarredFromFinding, listBarringImpairments} from '../finding/barring-impairments.ts'
+import {assertNotBarredFromFinding, listDisqualifyingAuditorImpairments} from '../finding/barring-impairments.ts'
 import {loadRequestedFinding} from '../finding/finding.routes.ts'
 import type {TortStepKind} from './tables.ts'
 import {correctTortStep, handOverTortCase, recordTortStep, withdrawTortStep} from './tort.actions.ts'
@@ -286,7 +286,7 @@ async function readTort(ctx: Ctx, deps: Deps): Promise<LoadedTortCase> {
   const row = await findTortCaseByFinding(deps.db, ability, finding.id)
   if (!row && !hasDamage(finding)) throw notFound()
   const subject = row ?? {unitId: finding.unitId, auditorId: actor.officialId}
-  const [bar] = row?.auditorId ? await listBarringImpairments(deps.db, finding, row.auditorId, today) : []
+  const [bar] = row?.auditorId ? await listDisqualifyingAuditorImpairments(deps.db, finding, row.auditorId, today) : []
   return {finding, row, of: subject, bar: bar?.what ?? null, steps: row ? await listTortSteps(deps.db, row.id) : []}
 }
 

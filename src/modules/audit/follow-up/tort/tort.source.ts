@@ -1,10 +1,13 @@
 // The columns by which the list of tort cases can be sorted and counted.
 import type {ListColumn, ListSource} from '#services/lists'
-import type {PageReader} from '#web'
-import {type TortList, tortBadge, tortListDate} from './tort.page.ts'
+import type {PageViewerContext} from '#web'
+import {getTortClosedOrDueDate, type TortList, tortBadge} from './tort.page.ts'
 import type {TortSummary} from './tort.store.ts'
 
-export function tortListSource({torts, closed, agencies}: TortList, {today, t}: PageReader): ListSource<TortSummary> {
+export function tortListSource(
+  {torts, closed, agencies}: TortList,
+  {today, t}: PageViewerContext,
+): ListSource<TortSummary> {
   const nextStep: ListColumn<TortSummary> = {
     name: 'next',
     label: t('tort.list.next'),
@@ -20,7 +23,12 @@ export function tortListSource({torts, closed, agencies}: TortList, {today, t}: 
         valueLabel: (id) => agencies.get(id)?.name ?? t('layout.none'),
       },
       ...(closed ? [] : [nextStep]),
-      {name: 'day', label: t(closed ? 'tort.field.closedOn' : 'tort.list.dueOn'), kind: 'day', value: tortListDate},
+      {
+        name: 'day',
+        label: t(closed ? 'tort.field.closedOn' : 'tort.list.dueOn'),
+        kind: 'day',
+        value: getTortClosedOrDueDate,
+      },
       ...(['amount', 'recovered', 'outstanding'] as const).map(
         (name): ListColumn<TortSummary> => ({
           name,

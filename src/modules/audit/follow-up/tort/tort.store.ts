@@ -18,7 +18,7 @@ import type {TortCaseTable, TortStepTable} from './tables.ts'
 import {calculateTortStatus, type TortStatus, type TortTimeLimits, tortLimitNames, tortsPath} from './tort.ts'
 
 declare module '#core' {
-  interface ActorLinkLists {
+  interface ActorLinkedRecordIds {
     'audit.barred-torts': string[]
     'audit.torts-to-hand-over': string[]
   }

@@ -1,6 +1,6 @@
 // Supplies the data with which permissions hide an agency's tort cases from auditors who are not independent of that
 // agency.
-import {cachedQuery, hasRole, type Listener, type LoadActorLinks, type Reader, type RecordedEvent} from '#core'
+import {type ActorAccessListLoader, cachedQuery, hasRole, type Listener, type Reader, type RecordedEvent} from '#core'
 import {invalidateAbility, selectRoleHolders} from '#services/accounts'
 import {listBarringImpairmentsPerFinding} from '../finding/barring-impairments.ts'
 import {inaccessibleTortCasesKey, selectTortFindings, tortsToHandOverKey} from './tort.store.ts'
@@ -12,7 +12,7 @@ const listAllTortFindings = cachedQuery(selectTortFindings)
  * audit executive keeps access to all cases, being the only person who can reassign them. For the chief, this instead
  * lists the cases that need a different auditor.
  */
-export const loadTortAccessLists: LoadActorLinks = async (db, actor, day) => {
+export const loadTortAccessLists: ActorAccessListLoader = async (db, actor, day) => {
   const isHead = hasRole(actor, 'chief-auditor')
   if (!isHead && !hasRole(actor, 'auditor')) return {}
   const cases = (await listAllTortFindings(db, {})).flatMap((finding) => {

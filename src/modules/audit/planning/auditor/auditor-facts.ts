@@ -1,8 +1,8 @@
-import {type RuleTerm, recurringDutyDateFields, type Subject} from '#core/rules'
+import {type RuleFunctionDefinition, recurringDutyDateFields, type Subject} from '#core/rules'
 import {type Day, fiscalYearEnd, fiscalYearOf} from '#thai'
 import {incompatibleDuties} from './auditor.ts'
 
-const fiscalYearEndTerm: RuleTerm = {
+const fiscalYearEndTerm: RuleFunctionDefinition = {
   gives: 'date',
   params: {day: {from: 'fact', type: 'date'}},
   compute: ({day}) => fiscalYearEnd(fiscalYearOf(day as Day)),

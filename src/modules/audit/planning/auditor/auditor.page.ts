@@ -2,7 +2,7 @@ import {type Action, can, type Translate} from '#core'
 import {formatPositionName} from '#modules/personnel'
 import {type RecordTimeline, toHistoryViewModel} from '#services/history'
 import {type Day, fiscalYearOf, formatDay, fullName, type Lang} from '#thai'
-import {confirmButton, fact, type PageReader, type Panel, pageHead} from '#web'
+import {confirmButton, fact, type PageViewerContext, type Panel, pageHead} from '#web'
 import {auditTabs} from '../../audit-tabs.ts'
 import type {AuditorStatus} from '../../auditor-status.ts'
 import {auditorRelativesPath} from '../../fieldwork/team/auditor-kin.ts'
@@ -27,7 +27,7 @@ type AuditorsPageData = {
 /** Builds the page on the independence of the audit unit and its auditors. */
 export function auditorsPage(
   {rows, standings, units, isUnlisted}: AuditorsPageData,
-  {ability, lang, today, t}: PageReader,
+  {ability, lang, today, t}: PageViewerContext,
 ) {
   const title = t('audit.auditors.title')
   return {
@@ -110,7 +110,7 @@ type AuditorPageData = {
 /** Builds the page of one auditor, with other duties, training and acknowledgements of the code of ethics. */
 export function auditorPage(
   {row, standing, records, panels, history}: AuditorPageData,
-  {ability, lang, today, t}: PageReader,
+  {ability, lang, today, t}: PageViewerContext,
 ) {
   const path = auditorPath(row.id)
   const may = (action: Action<'Auditor'>) => can(ability, action, 'Auditor', row)

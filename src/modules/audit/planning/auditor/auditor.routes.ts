@@ -8,11 +8,11 @@ import {
   type Ctx,
   correctionForm,
   correctionReason,
+  createChildEntryLoader,
   field,
   formGroup,
   getPageReader,
   idParam,
-  loadEntry,
   loadRecordPanels,
   parseQueryParams,
   type Routes,
@@ -112,7 +112,7 @@ export function auditorRoutes(router: Routes, deps: Deps): void {
     run: (tx, {id, duty}, {toDay}, {version}) => endAuditorDuty(tx, id, duty.id, {toDay, version}),
     flash: 'audit.said.dutyEnded',
   })
-  const loadDuty = loadEntry(
+  const loadDuty = createChildEntryLoader(
     deps,
     auditorFor('record'),
     async (db, id) => (await loadAuditorRecords(db, [id])).duties,
@@ -139,7 +139,7 @@ export function auditorRoutes(router: Routes, deps: Deps): void {
     ...withdrawalButton(deps, trainingWithdrawal, 'training'),
     flash: 'audit.said.trainingRemoved',
   })
-  const loadTraining = loadEntry(
+  const loadTraining = createChildEntryLoader(
     deps,
     auditorFor('train'),
     async (db, id) => (await loadAuditorRecords(db, [id])).trainings,
@@ -161,7 +161,7 @@ export function auditorRoutes(router: Routes, deps: Deps): void {
     run: (tx, {id}, input) => acknowledgeEthics(tx, deps, id, input),
     flash: 'audit.said.acknowledged',
   })
-  const loadAcknowledgement = loadEntry(
+  const loadAcknowledgement = createChildEntryLoader(
     deps,
     auditorFor('acknowledge'),
     async (db, id) => (await loadAuditorRecords(db, [id])).acknowledgements,
@@ -203,7 +203,7 @@ function confirmationRoutes(router: Routes, deps: Deps): void {
     run: (tx, {id}, input) => confirmIndependence(tx, deps, id, input),
     flash: 'audit.said.confirmed',
   })
-  const loadConfirmation = loadEntry(deps, load, listIndependenceConfirmations, 'entry')
+  const loadConfirmation = createChildEntryLoader(deps, load, listIndependenceConfirmations, 'entry')
   form('correctConfirmation', {
     path: `${path}/:entry/edit`,
     load: loadConfirmation,

@@ -1,4 +1,4 @@
-import type {Deps, RecordBatch} from '#core'
+import type {Deps, RecordBatchSelector} from '#core'
 import {type RuleRecord, type RuleSubject, readFilteredBatch} from '#core/rules'
 import {pluckIds} from '#lib'
 import {fiscalYearsBetween, loadRecordStartDates, loadRuleDeadlines} from '#modules/compliance'
@@ -13,7 +13,7 @@ import {
   loadAuditorBatchAsOf,
   loadAuditorRecords,
 } from './auditor.store.ts'
-import {committeeDutyRule, ethicsRule, incompatibleDutyRule, trainingRule} from './auditor.ts'
+import {auditorTrainingHoursRuleId, committeeDutyRule, ethicsRule, incompatibleDutyRule} from './auditor.ts'
 import {auditorSubject} from './auditor-facts.ts'
 import {listEthicsYearsToCheck, listTrainingYearsToCheck} from './auditor-years.ts'
 import {listNonAuditDutiesToCheck} from './other-duties.ts'
@@ -32,7 +32,7 @@ export const auditorRuleSubject: RuleSubject = {
   keeper: 'chief-auditor',
   async facts(deps, which, on = null) {
     const all = await listCurrentAndFormerAuditors(deps.db)
-    const select = async (batch: RecordBatch) =>
+    const select = async (batch: RecordBatchSelector) =>
       'ids' in batch
         ? all.filter(({id}) => batch.ids.includes(id))
         : all.filter(({id}) => id > (batch.after ?? '')).slice(0, batch.limit)
@@ -64,7 +64,12 @@ async function readAuditors(deps: Deps, officials: Official[], on: Day | null): 
   const years = await yearsInUse(deps, named ?? firstOn ?? today, today)
   const beginsOn = named ?? fiscalYearStart(fiscalYearOf(firstOn ?? today))
   const judgedFrom = beginsOn < today ? beginsOn : today
-  const law = await loadRuleDeadlines(deps, db, {ethics: ethicsRule}, {hours: {rule: trainingRule, name: 'hours'}})
+  const law = await loadRuleDeadlines(
+    deps,
+    db,
+    {ethics: ethicsRule},
+    {hours: {rule: auditorTrainingHoursRuleId, name: 'hours'}},
+  )
   return officials.flatMap((official): RuleRecord[] => {
     const {id, enteredOn, createdAt} = official
     const timeline = timelineOf(id)
@@ -91,7 +96,7 @@ async function readAuditors(deps: Deps, officials: Official[], on: Day | null): 
     const incompatible = duties.filter(({kind}) => kind !== 'committee')
     const occurrences = {
       [ethicsRule]: ethics,
-      [trainingRule]: training,
+      [auditorTrainingHoursRuleId]: training,
       [committeeDutyRule]: listNonAuditDutiesToCheck(tenure, seats),
       [incompatibleDutyRule]: listNonAuditDutiesToCheck(tenure, incompatible),
     }

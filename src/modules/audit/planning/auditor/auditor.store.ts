@@ -3,13 +3,13 @@ import {
   awaitAll,
   cachedQuery,
   type Reader,
-  type RecordBatch,
+  type RecordBatchSelector,
   readBatch,
   readInBatches,
   visible,
   withEvents,
 } from '#core'
-import {leftService, listUnitStaffOnDate, loadFormerOfficialNames} from '#modules/personnel'
+import {leftServiceStatus, listUnitStaffOnDate, loadFormerOfficialNames} from '#modules/personnel'
 import {type Day, fullName} from '#thai'
 import type {
   AuditorAcknowledgementTable,
@@ -54,7 +54,7 @@ export const selectCurrentAuditors = (db: Reader) =>
     .selectFrom('official')
     .innerJoin('unit', 'unit.id', 'official.unitId')
     .where('unit.kind', '=', 'audit-unit')
-    .where('official.status', '<>', leftService)
+    .where('official.status', '<>', leftServiceStatus)
 
 /** Builds a subquery for the IDs of posted auditors who have not reached their retirement date. */
 export const selectUnretiredAuditorIds = (db: Reader, today: Day) =>
@@ -110,7 +110,7 @@ export function visibleAuditorIds(db: Reader, ability: Ability) {
 }
 
 /** Loads a batch of current auditors for a compliance check, either by ID or as the next page after an ID. */
-export async function loadAuditorBatch(db: Reader, which: RecordBatch): Promise<AuditorRow[]> {
+export async function loadAuditorBatch(db: Reader, which: RecordBatchSelector): Promise<AuditorRow[]> {
   if ('ids' in which)
     return readInBatches(which.ids, (ids) => selectCurrentAuditors(db).select(columns).where('official.id', 'in', ids))
   return readBatch(selectCurrentAuditors(db).select(columns), 'official.id', which)
@@ -120,7 +120,7 @@ export async function loadAuditorBatch(db: Reader, which: RecordBatch): Promise<
  * Loads a batch of auditors for a compliance check as of `day`: the officials who were then posted to the units that
  * are audit units today.
  */
-export async function loadAuditorBatchAsOf(db: Reader, which: RecordBatch, day: Day) {
+export async function loadAuditorBatchAsOf(db: Reader, which: RecordBatchSelector, day: Day) {
   const units = await listOpenAuditUnits(db, day)
   const unitIds = units.map(({id}) => id)
   const posted = await listUnitStaffOnDate(db, unitIds, day)

@@ -16,7 +16,7 @@ export const independenceConfirmationPath = (unitId: string): string => `/audit/
 export const incompatibleDutyRule = 'comptroller-general/auditor-no-incompatible-duty'
 export const committeeDutyRule = 'comptroller-general/auditor-committee-duty'
 export const ethicsRule = 'comptroller-general/code-of-ethics-acknowledged'
-export const trainingRule = 'internal-auditors/auditor-training-hours'
+export const auditorTrainingHoursRuleId = 'internal-auditors/auditor-training-hours'
 export const independenceRule = 'internal-auditors/independence-confirmed-yearly'
 
 /** Whether the period of a duty includes the date. */

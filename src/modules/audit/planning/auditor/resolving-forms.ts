@@ -11,7 +11,13 @@ import {
   listAuditorTrainings,
   listIndependenceConfirmationDates,
 } from './auditor.store.ts'
-import {auditorPath, ethicsRule, independenceConfirmationPath, isDutyActiveOn, trainingRule} from './auditor.ts'
+import {
+  auditorPath,
+  auditorTrainingHoursRuleId,
+  ethicsRule,
+  independenceConfirmationPath,
+  isDutyActiveOn,
+} from './auditor.ts'
 
 export async function findFormToFixAuditorBreach(
   id: string,
@@ -29,7 +35,7 @@ export async function findFormToFixAuditorBreach(
     const href = late ? `${path}/acknowledgement/${late.id}/edit` : addFiscalYearToPath(`${path}/acknowledgement`, year)
     return {href, isAllowed: rows.length > 0 && may('acknowledge'), role: 'auditor'}
   }
-  if (ruleId === trainingRule || fact === 'trainingHoursThisFiscalYear') {
+  if (ruleId === auditorTrainingHoursRuleId || fact === 'trainingHoursThisFiscalYear') {
     const rows = await listAuditorTrainings(deps.db, id)
     const late = isPast && rows.find(({day, forYear}) => forYear === year && day !== null && day > fiscalYearEnd(year))
     const href = late ? `${path}/trainings/${late.id}/edit` : addFiscalYearToPath(`${path}/trainings/new`, year)

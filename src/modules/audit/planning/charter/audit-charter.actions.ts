@@ -12,7 +12,7 @@ import {
   listUnitCharters,
   supersedeCharters,
 } from './audit-charter.store.ts'
-import {charterMatter, charterReviewRule} from './audit-charter.ts'
+import {charterApprovalKindName, charterReviewRule} from './audit-charter.ts'
 
 /**
  * Creates the next edition as a draft that starts with the given text.
@@ -46,7 +46,7 @@ export async function proposeCharter(tx: Tx, deps: Deps, id: string, input: Appr
   const row = await charters.lockForUpdate(tx, id, 'propose', null)
   if (row.state !== 'draft') throw conflict('audit.problem.notADraft')
   await charters.update(tx, row, {state: 'proposed'})
-  const decisionId = await submitForApproval(tx, deps, {matter: charterMatter, subjectId: id, ...input})
+  const decisionId = await submitForApproval(tx, deps, {matter: charterApprovalKindName, subjectId: id, ...input})
   charters.tell(tx, row, 'proposed', {after: {decisionId}})
   return decisionId
 }

@@ -15,10 +15,10 @@ import {defineAuditMemorandum} from '../../memorandum.ts'
 import {loadAuditUnitNames} from '../auditor/auditor.store.ts'
 import {applyCharterDecision, proposeCharter} from './audit-charter.actions.ts'
 import {charterById, charters, listUnitCharters} from './audit-charter.store.ts'
-import {charterMatter, charterPath} from './audit-charter.ts'
+import {charterApprovalKindName, charterPath} from './audit-charter.ts'
 
 export const charterMemoTemplate = defineAuditMemorandum({
-  matter: charterMatter,
+  matter: charterApprovalKindName,
   subject: 'AuditCharter',
   back: charterPath,
   draw: (db, id) => buildCharterRequest(db, id),
@@ -72,7 +72,7 @@ async function buildCharterRequest(
     title: `ขออนุมัติกฎบัตรการตรวจสอบภายใน ฉบับที่ ${row.edition}`,
     amount: null,
     ...buildBodyFromStandardWording({
-      kind: charterMatter,
+      kind: charterApprovalKindName,
       unitId: row.unitId,
       shipped,
       required: {ข้อความของกฎบัตร: row.text.split(/\n+/).map((line) => textBlock(line.trim()))},

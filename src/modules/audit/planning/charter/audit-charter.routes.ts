@@ -10,14 +10,14 @@ import {
   type Ctx,
   correctionForm,
   correctionReason,
+  createChildEntryLoader,
   fact,
   formGroup,
   getPageReader,
   listPage,
   loadById,
-  loadEntry,
   loadRecordPanels,
-  type PageReader,
+  type PageViewerContext,
   type Panel,
   pageHead,
   parseQueryParams,
@@ -26,10 +26,14 @@ import {
   translatorFor,
   withdrawalForm,
 } from '#web'
-import {approvalStateTones, draftMenu} from '../../approval.ts'
+import {approvalStateTones, buildDraftActionMenu} from '../../approval.ts'
 import {auditTabs} from '../../audit-tabs.ts'
 import {recordCharterApproval} from '../../from-paper/approval.actions.ts'
-import {checkPublication, paperApprovalPageText, publishedApprovalFields} from '../../from-paper/approval.fields.ts'
+import {
+  approvalAndPublicationFields,
+  checkPublication,
+  paperApprovalPageText,
+} from '../../from-paper/approval.fields.ts'
 import {loadOwnAuditUnitId} from '../../load-own-unit.ts'
 import {
   type ApprovalRequestSummary,
@@ -52,7 +56,7 @@ import {
 import {charterReviewFields, charterTextFields, publicationFields} from './audit-charter.fields.ts'
 import {charterApproval, charterMemoTemplate} from './audit-charter.paper.ts'
 import {charterById, charters, listCharterReviews, visibleCharters} from './audit-charter.store.ts'
-import {charterMatter, charterPath, charterReviewRule, chartersPath} from './audit-charter.ts'
+import {charterApprovalKindName, charterPath, charterReviewRule, chartersPath} from './audit-charter.ts'
 
 const formatEditionName = ({edition}: AuditCharterTable, t: Translate) => t('audit.charter.edition', {edition})
 
@@ -61,7 +65,7 @@ const charterBadge = ({state}: AuditCharterTable, t: Translate) => ({
   label: t(`audit.state.${state}`),
 })
 
-function chartersPage(rows: AuditCharterTable[], {ability, lang, t}: PageReader) {
+function chartersPage(rows: AuditCharterTable[], {ability, lang, t}: PageViewerContext) {
   const title = t('audit.charter.one')
   const draft = rows.some(({state}) => state === 'draft' || state === 'proposed')
   return listPage(
@@ -101,7 +105,10 @@ type AuditCharterPageData = {
   history: RecordTimeline
 }
 
-function charterPage({row, reviews, papers, panels, history}: AuditCharterPageData, {ability, lang, t}: PageReader) {
+function charterPage(
+  {row, reviews, papers, panels, history}: AuditCharterPageData,
+  {ability, lang, t}: PageViewerContext,
+) {
   const path = charterPath(row.id)
   const may = (action: Action<'AuditCharter'>) => can(ability, action, 'AuditCharter', row)
   const day = (value: string | null) => (value === null ? null : formatDay(value, lang, 'long'))
@@ -121,7 +128,7 @@ function charterPage({row, reviews, papers, panels, history}: AuditCharterPageDa
     publish: approved && may('propose') ? `${path}/publication` : null,
     review: approved && may('propose') ? `${path}/review` : null,
     print: `${path}/print`,
-    menu: row.state === 'draft' && may('draft') ? draftMenu(path, may('propose'), t) : [],
+    menu: row.state === 'draft' && may('draft') ? buildDraftActionMenu(path, may('propose'), t) : [],
     reviews: reviews.map(({id, reviewedOn, fiscalYear, result, note, recordedByName}) => ({
       reviewedOn,
       result: t(`audit.charter.result.${result}`),
@@ -203,7 +210,7 @@ export function charterRoutes(router: Routes, deps: Deps): void {
     flash: 'audit.said.reviewed',
   })
   const proposable = loadById(deps, charters, 'propose')
-  const loadReview = loadEntry(deps, proposable, listCharterReviews, 'review')
+  const loadReview = createChildEntryLoader(deps, proposable, listCharterReviews, 'review')
   form('correctReview', {
     path: `${charterRoute}/reviews/:review/edit`,
     load: loadReview,
@@ -227,8 +234,8 @@ export function charterRoutes(router: Routes, deps: Deps): void {
   form('fromPaper', {
     path: `${charterRoute}/from-paper`,
     requireOpen: requireDraft,
-    fields: publishedApprovalFields,
-    widgets: createSignerSuggestions(deps, `${charterMatter}-approved`),
+    fields: approvalAndPublicationFields,
+    widgets: createSignerSuggestions(deps, `${charterApprovalKindName}-approved`),
     version: (row) => row.version,
     page: paperApprovalPageText,
     check: checkPublication,

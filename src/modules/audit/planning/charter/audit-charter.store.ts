@@ -3,7 +3,7 @@ import {
   buildNameLookup,
   entity,
   type Reader,
-  type RecordBatch,
+  type RecordBatchSelector,
   rowById,
   type Writer,
   withEvents,
@@ -106,7 +106,7 @@ export const supersedeCharters = (db: Writer, {id, unitId}: AuditCharterTable) =
  */
 export async function loadCharterBatch(
   db: Reader,
-  which: RecordBatch,
+  which: RecordBatchSelector,
 ): Promise<(AuditCharterTable & {unitName: string})[]> {
   const rows = await db
     .selectFrom('auditCharter')

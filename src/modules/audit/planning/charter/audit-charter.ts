@@ -1,7 +1,7 @@
 // The internal audit charter. The governor decides on its editions; it is published to the audited agencies and
 // reviewed every year.
 
-export const charterMatter = 'audit-charter'
+export const charterApprovalKindName = 'audit-charter'
 export const charterReviewRule = 'comptroller-general/charter-reviewed-yearly'
 
 export const chartersPath = '/audit/charter'

@@ -3,7 +3,7 @@
 
 import type {FormToFixBreach, FormToFixBreachContext} from '#core/rules'
 import {findDutyCompletionForYear} from '#modules/compliance'
-import {findFormToCorrectSignature, findRequestForm} from '#services/approvals'
+import {findFormToAdvanceApproval, findFormToCorrectSignature} from '#services/approvals'
 import {listPaperEntries, paperEntryPath} from '#services/from-paper'
 import {addFiscalYearToPath} from '../../yearly-act.ts'
 import {type CharterWithReview, listCharterApprovalsAndReviews, listChartersWithReviews} from './audit-charter.store.ts'
@@ -16,7 +16,9 @@ async function approvalForm(
 ): Promise<FormToFixBreach> {
   const pending = editions.find(({state}) => state === 'draft' || state === 'proposed')
   if (!pending) return `${chartersPath}/new`
-  return pending.requestId ? findRequestForm(pending.requestId, context) : `${charterPath(pending.id)}/proposal`
+  return pending.requestId
+    ? findFormToAdvanceApproval(pending.requestId, context)
+    : `${charterPath(pending.id)}/proposal`
 }
 
 export async function findFormToFixCharterBreach(

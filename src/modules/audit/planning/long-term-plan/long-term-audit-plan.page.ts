@@ -1,10 +1,10 @@
 import {type Action, can, canSome, type Deps, type Translate} from '#core'
 import {decisionStateBadge} from '#services/approvals'
 import {type RecordTimeline, toHistoryViewModel} from '#services/history'
-import {plainList} from '#services/lists'
+import {defineSimpleListPage} from '#services/lists'
 import {formatDay, formatNumber} from '#thai'
-import {confirmButton, fact, type PageReader, type Panel, pageHead} from '#web'
-import {approvalStateTones, draftMenu} from '../../approval.ts'
+import {confirmButton, fact, type PageViewerContext, type Panel, pageHead} from '#web'
+import {approvalStateTones, buildDraftActionMenu} from '../../approval.ts'
 import {auditTabs} from '../../audit-tabs.ts'
 import {type ApprovalRequestSummary, buildReturnedDraftNotice} from '../../paper-refs.ts'
 import type {LongTermAuditPlanTable} from '../../tables.ts'
@@ -63,7 +63,7 @@ const editionBadge = ({state}: LongTermAuditPlanTable, t: Translate) => ({
 })
 
 export const longTermPlanList = (deps: Deps) =>
-  plainList(deps, {
+  defineSimpleListPage(deps, {
     path: longTermPlansPath,
     messages: 'audit.longTerm',
     title: 'audit.longTerm.one',
@@ -106,7 +106,7 @@ type LongTermAuditPlanPageData = {
 
 export function longTermPlanPage(
   {row, items, editions, papers, panels, history}: LongTermAuditPlanPageData,
-  {ability, lang, t}: PageReader,
+  {ability, lang, t}: PageViewerContext,
 ) {
   const path = longTermPlanPath(row.id)
   const may = (action: Action<'LongTermAuditPlan'>) => can(ability, action, 'LongTermAuditPlan', row)
@@ -130,7 +130,7 @@ export function longTermPlanPage(
     propose: proposes && ready ? `${path}/proposal` : null,
     next: nextEditionButton(row, editions, may('draft'), t),
     print: `${path}/print`,
-    menu: drafts ? draftMenu(path, proposes && ready, t) : [],
+    menu: drafts ? buildDraftActionMenu(path, proposes && ready, t) : [],
     editions:
       editions.length < 2
         ? []
@@ -150,7 +150,7 @@ export function longTermPlanPage(
   }
 }
 
-function buildPlanFacts(row: LongTermAuditPlanTable, lang: PageReader['lang'], t: Translate) {
+function buildPlanFacts(row: LongTermAuditPlanTable, lang: PageViewerContext['lang'], t: Translate) {
   return [
     fact(t('audit.longTerm.years'), t('audit.longTerm.span', {from: row.fromYear, to: row.toYear})),
     fact(t('audit.longTerm.editionLabel'), String(row.edition)),

@@ -25,7 +25,7 @@ import {
   listOmittedHighRisks,
   listPlanEditionItems,
 } from '../plan/plan-item.store.ts'
-import {parsePlanItemLists, type StaffedAudit, withBarredAuditors} from '../plan/plan-staff.store.ts'
+import {type PlannedAuditWithStaff, parsePlanItemLists, withBarredAuditors} from '../plan/plan-staff.store.ts'
 import {carryRiskScoresForward} from '../risk/risk-assessment.actions.ts'
 import {copyUniverseFromLastYear} from '../universe/auditable.actions.ts'
 import {
@@ -73,7 +73,11 @@ type Draft = Awaited<ReturnType<typeof openDraft>>
  * Returns the audit's previous auditors who are still in the unit and not barred from the audit. If none remain,
  * returns all auditors who are not barred.
  */
-async function defaultAuditors(tx: Tx, {unitId, year, auditorIds}: Draft, audit: StaffedAudit): Promise<string[]> {
+async function defaultAuditors(
+  tx: Tx,
+  {unitId, year, auditorIds}: Draft,
+  audit: PlannedAuditWithStaff,
+): Promise<string[]> {
   const [judged] = await withBarredAuditors(
     tx.db,
     {unitId, fiscalYear: year},

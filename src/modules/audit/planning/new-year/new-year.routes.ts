@@ -5,13 +5,13 @@ import {can, type Deps, type Translate} from '#core'
 import {conflict, notFound, readJson} from '#lib'
 import {fiscalYearOf} from '#thai'
 import {type Ctx, field, formGroup, type Routes} from '#web'
-import {optionalText, optionalTickedValues} from '#web/fields'
+import {optionalCheckboxValuesSchema, optionalText} from '#web/fields'
 import {engagementPath} from '../../fieldwork/engagement/engagement.ts'
 import {
   assertCombinedVersionUnchanged,
   calculateCombinedVersion,
   flattenRowValues,
-  getRecordForRow,
+  getRecordForFormRow,
   repeatFieldsPerRecord,
   sectionedFormView,
 } from '../../fieldwork/stage/stage-form.ts'
@@ -131,7 +131,7 @@ export function carryOverRoutes(router: Routes, deps: Deps): void {
     ...sectionedFormView(buildAuditSections),
     check: ({decisions = [], reason}, {audits}) =>
       withReason(decisions, reason).flatMap((each) =>
-        validateCarryOverDecision(each, getRecordForRow(audits, each.key)),
+        validateCarryOverDecision(each, getRecordForFormRow(audits, each.key)),
       ),
     run(tx, read, {decisions, reason}, {version}) {
       assertCombinedVersionUnchanged(read, version)
@@ -176,7 +176,7 @@ export function planDraftRoutes(router: Routes, deps: Deps): void {
     fields: {
       year: yearField,
       scoresReason: reason,
-      items: field.custom({kind: 'checkboxes', help: true, optional: true}, optionalTickedValues()),
+      items: field.custom({kind: 'checkboxes', help: true, optional: true}, optionalCheckboxValuesSchema()),
       omissionReason: reason,
     },
     async widgets(read, t, {state}) {

@@ -1,7 +1,7 @@
 // The facts about annual plans that the rules check, read in batches.
 
 import {sql} from 'kysely'
-import {type Reader, type RecordBatch, readInBatches} from '#core'
+import {type Reader, type RecordBatchSelector, readInBatches} from '#core'
 import {pluckIds} from '#lib'
 import type {Day} from '#thai'
 import type {AnnualAuditPlanTable, PlanEditionTable} from '../../tables.ts'
@@ -25,7 +25,7 @@ export type AnnualPlanComplianceFacts = {
 
 export async function loadAnnualPlanFacts(
   db: Reader,
-  which: RecordBatch,
+  which: RecordBatchSelector,
   day: Day,
 ): Promise<AnnualPlanComplianceFacts[]> {
   const plans = await loadPlanBatch(db, which)
@@ -71,7 +71,7 @@ export async function loadAnnualPlanFacts(
 
 type PlanRow = AnnualAuditPlanTable & {unitName: string}
 
-async function loadPlanBatch(db: Reader, which: RecordBatch): Promise<PlanRow[]> {
+async function loadPlanBatch(db: Reader, which: RecordBatchSelector): Promise<PlanRow[]> {
   const plans = db
     .selectFrom('annualAuditPlan')
     .innerJoin('unit', 'unit.id', 'annualAuditPlan.unitId')

@@ -23,7 +23,7 @@ import {
   listAnnualPlanEditions,
   supersedePlanEditions,
 } from './annual-audit-plan.store.ts'
-import {carryOverPath, planMatter, planPath} from './annual-audit-plan.ts'
+import {annualPlanApprovalKindName, carryOverPath, planPath} from './annual-audit-plan.ts'
 import {droppedAuditRecords, listDroppedAudits, listUnfinishedAudits} from './carry-over.store.ts'
 import {
   annualPlanItems,
@@ -35,7 +35,7 @@ import {
 import {isSameAudit} from './plan-matching.ts'
 import {
   countAuditorsForYear,
-  hasStayingAuditor,
+  hasAuditorUntilYearEnd,
   parsePlanItemLists,
   validatePlanStaffing,
   withCurrentAuditorCount,
@@ -147,11 +147,15 @@ export async function submitAnnualPlanForApproval(
   // A plan approved before the office used Mukda is recorded unchanged, even if it names auditors who have left.
   const namesLeaver =
     !edition.earlierOn && (await validatePlanStaffing(tx.db, plan, planned.map(parsePlanItemLists))).length > 0
-  if (namesLeaver && (await hasStayingAuditor(tx.db, plan))) throw conflict('auditHandover.items')
+  if (namesLeaver && (await hasAuditorUntilYearEnd(tx.db, plan))) throw conflict('auditHandover.items')
   await freezeRiskAssessment(tx, plan)
   const {auditors} = await withCurrentAuditorCount(tx.db, plan, edition)
   const {after} = await annualPlanEditions.update(tx, edition, {state: 'proposed', auditors})
-  const decisionId = await submitForApproval(tx, deps, {matter: planMatter, subjectId: plan.id, ...input})
+  const decisionId = await submitForApproval(tx, deps, {
+    matter: annualPlanApprovalKindName,
+    subjectId: plan.id,
+    ...input,
+  })
   annualAuditPlans.tell(tx, plan, 'proposed', {after: {...after, edition: edition.number, decisionId}})
   return decisionId
 }

@@ -1,7 +1,7 @@
 // The form fields of an annual plan's basis and capacity (its foundation), and of its items.
 
 import {field, type Input, type VersionedInput} from '#web'
-import {buildFieldError, optionalTickedValues} from '#web/fields'
+import {buildFieldError, optionalCheckboxValuesSchema} from '#web/fields'
 import {approvers} from '../../approver.ts'
 import {auditKinds} from '../../audit-kind.ts'
 import {fiscalMonths} from './annual-audit-plan.ts'
@@ -42,7 +42,7 @@ export function validateEarlierApproval(input: Partial<PlanBasisAndCapacityInput
 }
 
 const someTicked = (message: string) =>
-  optionalTickedValues()
+  optionalCheckboxValuesSchema()
     .transform((values) => values.filter(Boolean))
     .refine((values) => values.length > 0, message)
 

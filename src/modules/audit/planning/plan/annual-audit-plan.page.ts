@@ -2,10 +2,10 @@ import {type Action, can, canSome, type Deps, type Translate} from '#core'
 import {pluckIds, readJson} from '#lib'
 import {decisionStateBadge} from '#services/approvals'
 import {type RecordTimeline, toHistoryViewModel} from '#services/history'
-import {plainList} from '#services/lists'
+import {defineSimpleListPage} from '#services/lists'
 import {fiscalYearOf, formatBaht, formatDay} from '#thai'
-import {confirmButton, fact, type PageReader, type Panel, pageHead} from '#web'
-import {approvalStateTones, draftMenu} from '../../approval.ts'
+import {confirmButton, fact, type PageViewerContext, type Panel, pageHead} from '#web'
+import {approvalStateTones, buildDraftActionMenu} from '../../approval.ts'
 import {auditTabs} from '../../audit-tabs.ts'
 import {type ApprovalRequestSummary, buildReturnedDraftNotice} from '../../paper-refs.ts'
 import type {AnnualAuditPlanTable, PlanEditionTable, RiskAssessmentTable} from '../../tables.ts'
@@ -24,7 +24,7 @@ import {
   plansPath,
 } from './annual-audit-plan.ts'
 import type {DroppedAuditRow, UnfinishedAudit} from './carry-over.store.ts'
-import type {OmittedHighRisk, PlanItemRow} from './plan-item.store.ts'
+import type {OmittedHighRiskArea, PlanItemRow} from './plan-item.store.ts'
 import type {PlanningBasis} from './planning-basis.ts'
 
 /** Builds the row of one planned audit for the plan's page. */
@@ -75,7 +75,13 @@ function buildItemRow(
 }
 
 /** Builds the row of a high-risk area that the plan omits. */
-const buildOmissionRow = (each: OmittedHighRisk, basis: PlanningBasis, path: string, edits: boolean, t: Translate) => ({
+const buildOmissionRow = (
+  each: OmittedHighRiskArea,
+  basis: PlanningBasis,
+  path: string,
+  edits: boolean,
+  t: Translate,
+) => ({
   name: each.name,
   href: auditablePath(each.id),
   agency: each.agencyName,
@@ -106,7 +112,7 @@ export type AnnualPlanPageData = {
     longTerm: {href: string; name: string} | null
     longTermThere: boolean
     staffWarnings: string[]
-    leftOut: OmittedHighRisk[]
+    leftOut: OmittedHighRiskArea[]
     drops: DroppedAuditRow[]
     /**
      * Whether next year's plan carries over or drops each unfinished audit. The key is the item's lineage ID, which
@@ -120,7 +126,7 @@ export type AnnualPlanPageData = {
   history: RecordTimeline
 }
 
-export function planPage(read: AnnualPlanPageData, {ability, lang, today, t}: PageReader) {
+export function planPage(read: AnnualPlanPageData, {ability, lang, today, t}: PageViewerContext) {
   const {plan, edition, editions, items, inner, history} = read
   const path = planPath(plan.id)
   const may = (action: Action<'AnnualAuditPlan'>) => can(ability, action, 'AnnualAuditPlan', plan)
@@ -164,7 +170,7 @@ export function planPage(read: AnnualPlanPageData, {ability, lang, today, t}: Pa
     publish: plan.approvedOn !== null && may('propose') ? `${path}/publication` : null,
     compare: inner ? `${path}/comparison` : null,
     print: inner ? `${path}/print` : null,
-    menu: edits ? draftMenu(path, may('propose'), t) : [],
+    menu: edits ? buildDraftActionMenu(path, may('propose'), t) : [],
     editions: inner
       ? editions.map((each) => ({
           href: isLatestEdition(editions, each) ? path : `${path}?edition=${each.number}`,
@@ -225,7 +231,7 @@ function buildFoundationSection(
   path: string,
   edits: boolean,
   t: Translate,
-  lang: PageReader['lang'],
+  lang: PageViewerContext['lang'],
 ) {
   const assessedOn = assessment?.completedOn ?? null
   return {
@@ -335,7 +341,7 @@ export function buildPlanWarningNotice(
 
 /** The plans of all years, the latest first. */
 export const planList = (deps: Deps) =>
-  plainList(deps, {
+  defineSimpleListPage(deps, {
     path: plansPath,
     messages: 'audit.plan',
     lead: 'audit.plan.lead',

@@ -28,7 +28,7 @@ import {findRiskAssessment} from '../risk/risk-assessment.store.ts'
 import {formatRisk, formatUnscoredAreasWarning} from '../risk/risk-assessment.ts'
 import {applyAnnualPlanDecision, submitAnnualPlanForApproval} from './annual-audit-plan.actions.ts'
 import {annualAuditPlans, listAnnualPlanEditions, planById} from './annual-audit-plan.store.ts'
-import {calculatePlanCapacity, planMatter, planPath} from './annual-audit-plan.ts'
+import {annualPlanApprovalKindName, calculatePlanCapacity, planPath} from './annual-audit-plan.ts'
 import {
   type DroppedAuditRow,
   formatUnfinishedAuditName,
@@ -36,13 +36,18 @@ import {
   listUnfinishedAudits,
   type UnfinishedAudit,
 } from './carry-over.store.ts'
-import {listOmittedHighRisks, listPlanEditionItems, type OmittedHighRisk, type PlanItemRow} from './plan-item.store.ts'
+import {
+  listOmittedHighRisks,
+  listPlanEditionItems,
+  type OmittedHighRiskArea,
+  type PlanItemRow,
+} from './plan-item.store.ts'
 import {listDepartingAuditors, parsePlanItemLists, withCurrentAuditorCount} from './plan-staff.store.ts'
 import {loadPlanningBasis} from './planning-basis.store.ts'
 import {countFiscalYearWorkingDays} from './working-days.ts'
 
 export const annualPlanMemoTemplate = defineAuditMemorandum({
-  matter: planMatter,
+  matter: annualPlanApprovalKindName,
   subject: 'AnnualAuditPlan',
   back: planPath,
   draw: (db, id) => buildPlanRequest(db, id),
@@ -182,7 +187,7 @@ async function buildPlanRequest(
     title: `${edition.earlierOn ? 'ขอบันทึกการอนุมัติ' : 'ขออนุมัติ'}แผนการตรวจสอบประจำปีงบประมาณ พ.ศ. ${year}${more}`,
     amount: items.reduce((sum, {budget}) => sum + budget, edition.reserveBudget),
     ...buildBodyFromStandardWording({
-      kind: planMatter,
+      kind: annualPlanApprovalKindName,
       unitId: plan.unitId,
       shipped,
       required: {
@@ -318,7 +323,7 @@ function buildItemDetailBlocks(items: PlanItemRow[], names: ReadonlyMap<string, 
   return [headingBlock('วัตถุประสงค์และผู้รับผิดชอบ'), ...items.map((item, at) => textBlock(itemBlocks(item, at)))]
 }
 
-function omissionBlocks(left: OmittedHighRisk[]): DocumentBlock[] {
+function omissionBlocks(left: OmittedHighRiskArea[]): DocumentBlock[] {
   if (left.length === 0) return []
   return [
     headingBlock('เรื่องที่มีความเสี่ยงสูงแต่ไม่อยู่ในแผน'),

@@ -53,7 +53,7 @@ import {
 import {buildPlanWarningNotice, planList, planPage} from './annual-audit-plan.page.ts'
 import {annualPlanMemoTemplate, planApproval} from './annual-audit-plan.paper.ts'
 import {annualAuditPlans, listAnnualPlanEditions, visiblePlans} from './annual-audit-plan.store.ts'
-import {planMatter, planPath, plansPath} from './annual-audit-plan.ts'
+import {annualPlanApprovalKindName, planPath, plansPath} from './annual-audit-plan.ts'
 import {planComparisonPage} from './plan-comparison.page.ts'
 import {listPlanEditionItems, listPlanOmissions, loadPlanItemAreas} from './plan-item.store.ts'
 import {
@@ -64,7 +64,7 @@ import {
   validatePlanStaffing,
   withCurrentAuditorCount,
 } from './plan-staff.store.ts'
-import {loadAnnualPlanPageData, loadPlanComparison, loadRequestedAnnualPlan} from './read-plan.ts'
+import {loadAnnualPlanPageData, loadCurrentAndPreviousPlans, loadRequestedAnnualPlan} from './read-plan.ts'
 
 /** A plan with its latest edition. */
 export type AnnualPlanWithEdition = AnnualAuditPlanTable & {edition: PlanEditionTable}
@@ -192,7 +192,7 @@ function planFormRoutes(router: Routes, deps: Deps): void {
     },
     fields: planApprovedOnPaperFields,
     widgets: async (plan, t, ctx) => ({
-      ...(await createSignerSuggestions(deps, `${planMatter}-approved`)(plan, t, ctx)),
+      ...(await createSignerSuggestions(deps, `${annualPlanApprovalKindName}-approved`)(plan, t, ctx)),
       ...(plan.approvedOn !== null && {riskAssessedOn: null}),
     }),
     version: ({edition}) => edition.version,
@@ -251,7 +251,7 @@ async function showComparison(ctx: Ctx, deps: Deps): Promise<void> {
     ctx,
     deps,
     'audit/plan/comparison',
-    planComparisonPage(await loadPlanComparison(deps, plan), getPageReader(ctx, deps)),
+    planComparisonPage(await loadCurrentAndPreviousPlans(deps, plan), getPageReader(ctx, deps)),
   )
 }
 

@@ -3,7 +3,7 @@
 import type {Translate} from '#core'
 import {type Day, fiscalYearOf, monthOf} from '#thai'
 
-export const planMatter = 'annual-audit-plan'
+export const annualPlanApprovalKindName = 'annual-audit-plan'
 
 export const plansPath = '/audit/plans'
 export const planPath = (id: string): string => `${plansPath}/${id}`

@@ -1,12 +1,15 @@
 import {formatBaht} from '#thai'
-import type {PageReader} from '#web'
+import type {PageViewerContext} from '#web'
 import {planPath, plansPath} from './annual-audit-plan.ts'
 import type {PlanItemRow} from './plan-item.store.ts'
 import {matchPlanItems} from './plan-matching.ts'
-import type {loadPlanComparison} from './read-plan.ts'
+import type {loadCurrentAndPreviousPlans} from './read-plan.ts'
 
 /** Builds the page that compares a plan with last year's, showing which audits are repeated, new or discontinued. */
-export function planComparisonPage({now, before}: Awaited<ReturnType<typeof loadPlanComparison>>, {t}: PageReader) {
+export function planComparisonPage(
+  {now, before}: Awaited<ReturnType<typeof loadCurrentAndPreviousPlans>>,
+  {t}: PageViewerContext,
+) {
   const year = now.plan.fiscalYear
   const earlier = before?.items ?? []
   const matches = matchPlanItems(now.items, earlier)

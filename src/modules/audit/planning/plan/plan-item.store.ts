@@ -117,7 +117,7 @@ export async function listOmittedHighRisks(
   return rows.map(withAgencyName)
 }
 
-export type OmittedHighRisk = Awaited<ReturnType<typeof listOmittedHighRisks>>[number]
+export type OmittedHighRiskArea = Awaited<ReturnType<typeof listOmittedHighRisks>>[number]
 
 /** Lists the plans of any year that contain an audit of this area, latest first. */
 export const listPlansAuditingArea = (db: Reader, ability: Ability, area: AuditableTable) =>

@@ -60,13 +60,13 @@ const listPostedAuditorIds = async (db: Reader, unitId: string) =>
   pluckIds(await selectCurrentAuditors(db).select('official.id').where('official.unitId', '=', unitId).execute())
 
 /** Whether at least one auditor stays for the whole year, and can therefore replace those who leave. */
-export async function hasStayingAuditor(db: Reader, {unitId, fiscalYear}: Plan): Promise<boolean> {
+export async function hasAuditorUntilYearEnd(db: Reader, {unitId, fiscalYear}: Plan): Promise<boolean> {
   const ids = await listPostedAuditorIds(db, unitId)
   const lastDayOf = await loadLastServiceDayLookup(db, ids)
   return ids.some((id) => !isAfterLastServiceDay(lastDayOf(id, unitId), fiscalYearEnd(fiscalYear)))
 }
 
-export type StaffedAudit = Staffed &
+export type PlannedAuditWithStaff = Staffed &
   Pick<PlanItemTable, 'what' | 'agencyId' | 'kind'> & {lineageId?: string | undefined}
 
 /**
@@ -76,7 +76,7 @@ export type StaffedAudit = Staffed &
 export async function withBarredAuditors(
   db: Reader,
   {unitId, fiscalYear}: Plan,
-  items: readonly StaffedAudit[],
+  items: readonly PlannedAuditWithStaff[],
   today: Day,
 ) {
   const engagements = await listEngagementsByLineage(
@@ -115,7 +115,12 @@ export async function withBarredAuditors(
  * Builds a warning for each auditor who is barred from an assigned item. The warnings omit the reason, which may be
  * private.
  */
-export async function listBarredAuditorWarnings(db: Reader, plan: Plan, items: readonly StaffedAudit[], today: Day) {
+export async function listBarredAuditorWarnings(
+  db: Reader,
+  plan: Plan,
+  items: readonly PlannedAuditWithStaff[],
+  today: Day,
+) {
   const found = await withBarredAuditors(db, plan, items, today)
   const ids = found.flatMap(({barred}) => barred)
   const names = ids.length > 0 ? await loadAuditorNames(db, ids) : null

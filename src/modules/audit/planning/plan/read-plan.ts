@@ -141,7 +141,7 @@ type ComparedItem = PlanItemRow & MatchablePlanItem
 export type ComparedPlan = {plan: AnnualAuditPlanTable; items: ComparedItem[]} | null
 
 /** Loads the items of this plan and of the previous year's plan for comparison. */
-export async function loadPlanComparison(
+export async function loadCurrentAndPreviousPlans(
   {db}: Deps,
   plan: AnnualAuditPlanTable,
 ): Promise<{now: NonNullable<ComparedPlan>; before: ComparedPlan}> {

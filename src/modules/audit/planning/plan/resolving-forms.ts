@@ -2,14 +2,14 @@
 
 import {can} from '#core'
 import type {FormToFixBreach, FormToFixBreachContext} from '#core/rules'
-import {findFormToCorrectSignature, findSignatureForm} from '#services/approvals'
+import {findFormToCorrectSignature, findPendingSignatureForm} from '#services/approvals'
 import {fiscalYearEnd} from '#thai'
 import {engagementPath, engagementsPath, isConsulting} from '../../fieldwork/engagement/engagement.ts'
 import {findPaperEntryFormPath} from '../../paper-entry-form.ts'
 import {riskGridPath, riskPath, riskYearPath} from '../risk/risk-assessment.ts'
 import {riskAssessmentOnPaperKey} from '../risk/risk-freeze.ts'
 import {universePath} from '../universe/auditable.ts'
-import {planMatter, planPath, plansPath} from './annual-audit-plan.ts'
+import {annualPlanApprovalKindName, planPath, plansPath} from './annual-audit-plan.ts'
 import {
   findPlanStateByYear,
   findRiskiestUnexplainedOmission,
@@ -64,7 +64,11 @@ export async function findFormToFixPlanApprovalBreach(
   const plan = await findPlanStateByYear(deps.db, unitId ?? '', fiscalYear)
   if (!plan) return `${plansPath}/new?year=${fiscalYear}`
   if (!isPast) return nextApprovalStep(plan, context)
-  const correction = await findPaperEntryFormPath(deps.db, {subject, id: plan.id}, `${planMatter}-approved`)
+  const correction = await findPaperEntryFormPath(
+    deps.db,
+    {subject, id: plan.id},
+    `${annualPlanApprovalKindName}-approved`,
+  )
   return correction ? forChiefAuditor(correction, context) : findFormToCorrectSignature(subject, plan.id, context)
 }
 
@@ -75,7 +79,7 @@ async function nextApprovalStep(
   const path = planPath(id)
   if (state === 'draft') return hasItems ? forChiefAuditor(`${path}/proposal`, context) : `${path}/items/new`
   if (state !== 'proposed') return `${path}/editions/new`
-  return findSignatureForm(subject, id, context)
+  return findPendingSignatureForm(subject, id, context)
 }
 
 async function assessmentForm(plan: PlanState, context: FormToFixBreachContext): Promise<FormToFixBreach> {

@@ -1,6 +1,6 @@
 import {can, type Translate} from '#core'
 import {type Day, formatDay} from '#thai'
-import {buildPager, confirmButton, fact, type PageReader, withQuery} from '#web'
+import {buildPager, confirmButton, fact, type PageViewerContext, withQuery} from '#web'
 import type {Agency} from '../../agencies.ts'
 import {auditTabs} from '../../audit-tabs.ts'
 import type {RiskAssessmentTable} from '../../tables.ts'
@@ -27,7 +27,7 @@ export type RiskPageData = {
 }
 
 /** The risks of a year: the progress of the assessment, the heat map and the ranking. */
-export function riskPage(read: RiskPageData, reader: PageReader) {
+export function riskPage(read: RiskPageData, reader: PageViewerContext) {
   const {ability, t} = reader
   const {unitId, year, basis, assessment, heat, rows, before} = read
   const title = t('audit.risk.title')
@@ -119,7 +119,7 @@ const buildRankingRow = (row: RankedAuditable, rank: number, {basis, agencies}: 
   outside: row.withinRemit === 1 ? null : t('audit.universe.outside'),
 })
 
-const reopenButton = (year: number, concluded: Day, {lang, t}: PageReader) =>
+const reopenButton = (year: number, concluded: Day, {lang, t}: PageViewerContext) =>
   confirmButton(
     {
       action: `${riskPath}/reopening/${year}`,

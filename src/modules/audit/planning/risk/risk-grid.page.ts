@@ -1,6 +1,6 @@
 import {can, type Translate} from '#core'
 import {formatBaht} from '#thai'
-import {buildPager, type FormState, formModel, type PageReader, pageHead} from '#web'
+import {buildPager, type FormState, formModel, type PageViewerContext, pageHead} from '#web'
 import type {Agency} from '../../agencies.ts'
 import type {RiskAssessmentTable, RiskOpinionTable} from '../../tables.ts'
 import {type PlanningBasis, type RiskFactorKey, riskFactorKeys} from '../plan/planning-basis.ts'
@@ -33,7 +33,7 @@ type GridPageData = {
   scorer: string | null
 }
 
-export function riskGridPage(read: GridPageData, formState: FormState, {ability, t}: PageReader) {
+export function riskGridPage(read: GridPageData, formState: FormState, {ability, t}: PageViewerContext) {
   const {assessment, basis, filter, rows, scorer} = read
   const {fiscalYear: year, things, assessed, frozenAt} = assessment
   const closed = frozenAt

@@ -2,7 +2,7 @@ import {can, type Deps} from '#core'
 import {conflict} from '#lib'
 import {buildNormalisedSearchText} from '#thai'
 import {type Ctx, type FormState, field, formGroup, getPageReader, parseQueryParams, type Routes} from '#web'
-import {requiredTickedIds} from '#web/fields'
+import {requiredCheckboxIdsSchema} from '#web/fields'
 import {agenciesById} from '../../agencies.ts'
 import {findAuditYearOrEmpty, listAuditYears} from '../../audit-year.store.ts'
 import type {AuditableTable} from '../../tables.ts'
@@ -97,7 +97,7 @@ async function readUnscored({db}: Deps, unitId: string, year: number) {
   return {offered: scoredOnce.slice(0, maxOffered), never: unscored.length - scoredOnce.length}
 }
 
-export function riskCarryRoutes(router: Routes, deps: Deps): void {
+export function riskScoreCarryForwardRoutes(router: Routes, deps: Deps): void {
   const form = createRiskFormGroup(router, deps, 'conclude', 'RiskAssessment')
   // Caches the unscored areas, so that they load once when the form is shown and not at all when it is submitted.
   const cache = new WeakMap<object, ReturnType<typeof readUnscored>>()
@@ -112,7 +112,7 @@ export function riskCarryRoutes(router: Routes, deps: Deps): void {
     },
     fields: {
       ...hiddenFiscalYearField,
-      things: field.custom({kind: 'checkboxes', label: 'risk.carry.things'}, requiredTickedIds()),
+      things: field.custom({kind: 'checkboxes', label: 'risk.carry.things'}, requiredCheckboxIdsSchema()),
       reason: field.textarea(2000, {label: 'audit.risk.reason', help: 'risk.carry.reasonHelp'}),
     },
     async widgets(record, t) {

@@ -3,7 +3,7 @@ import {conflict, forbidden, invalidField, newId, notFound, orNotFound} from '#l
 import {removeScheduledLeave, saveScheduledLeave} from '#modules/personnel'
 import type {Day} from '#thai'
 import {visibleAuditor} from '../auditor/auditor.store.ts'
-import {type Absence, type AuditorAbsenceKind, canSeeAbsenceNote, isPersonnelLeave} from './leave.ts'
+import {type Absence, type AuditorAbsenceKind, canSeeAbsenceNote, isVacationOrSickLeave} from './leave.ts'
 import {auditorAbsences, findAuditorAbsence, listAuditorAbsences} from './schedule.store.ts'
 import {lockAuditor} from './slot.store.ts'
 
@@ -30,13 +30,13 @@ async function insertAbsence(
   leave: Leave,
 ) {
   const {kind, fromDay, toDay, note} = leave
-  if (isPersonnelLeave(kind))
+  if (isVacationOrSickLeave(kind))
     await saveScheduledLeave(tx, {id, unitId, isThere: false}, {officialId, kind, fromDay, toDay, reason: note})
   else await auditorAbsences.add(tx, {officialId, ...leave}, 'leave-recorded', {unitId}, id)
 }
 
 const deleteAbsence = (tx: Tx, row: Absence, unitId: string) =>
-  isPersonnelLeave(row.kind)
+  isVacationOrSickLeave(row.kind)
     ? removeScheduledLeave(tx, row.id, unitId)
     : auditorAbsences.remove(tx, row, 'leave-removed', {unitId})
 
@@ -49,11 +49,11 @@ export async function changeAuditorAbsence(
   const {officialId} = row
   const {kind, fromDay, toDay} = leave
   await assertNoOverlap(tx, officialId, leave, id)
-  if (isPersonnelLeave(kind) !== isPersonnelLeave(row.kind)) {
+  if (isVacationOrSickLeave(kind) !== isVacationOrSickLeave(row.kind)) {
     await deleteAbsence(tx, row, unitId)
     return insertAbsence(tx, {id, officialId, unitId}, leave)
   }
-  if (!isPersonnelLeave(kind)) return auditorAbsences.change(tx, row, leave, 'leave-changed', {unitId})
+  if (!isVacationOrSickLeave(kind)) return auditorAbsences.change(tx, row, leave, 'leave-changed', {unitId})
   // If the form hid the stored reason for the leave from this user, an empty field must not erase that reason. The
   // reason is erased when the leave type changes, because the new type may show its reason to everyone.
   const reason = leave.note ?? (kind === row.kind && !canSeeAbsenceNote(tx.ability, row) ? row.note : null)

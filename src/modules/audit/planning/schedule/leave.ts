@@ -17,7 +17,8 @@ export type AuditorAbsenceKind = (typeof auditorAbsenceKinds)[number]
 export type Absence = AuditorLeaveTable & {isFixed?: boolean}
 
 /** Whether this type of absence is leave that is stored in the personnel record. */
-export const isPersonnelLeave = (kind: string): kind is 'vacation' | 'sick' => kind === 'vacation' || kind === 'sick'
+export const isVacationOrSickLeave = (kind: string): kind is 'vacation' | 'sick' =>
+  kind === 'vacation' || kind === 'sick'
 
 /** Whether the user may see an absence's note. The reason for sick or personal leave is hidden from colleagues. */
 export const canSeeAbsenceNote = (ability: Ability, {kind, officialId}: Absence): boolean =>

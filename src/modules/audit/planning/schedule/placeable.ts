@@ -18,7 +18,7 @@ export type SchedulableOption = {
   personDays: number
 }
 
-export const buildSchedulableOptions = (
+export const buildSchedulableAuditOptions = (
   engagements: readonly SchedulableEngagement[],
   items: readonly (UnopenedPlanItem & {year: number})[],
   t: Translate,

@@ -1,5 +1,5 @@
 import {fiscalYearOf} from '#thai'
-import type {PageReader} from '#web'
+import type {PageViewerContext} from '#web'
 import {engagementsPath} from '../../fieldwork/engagement/engagement.ts'
 import {fieldworkTabs} from '../../fieldwork/engagement/work-tabs.ts'
 import {planPath} from '../plan/annual-audit-plan.ts'
@@ -17,7 +17,7 @@ export type QuarterlyProgressPageData = {
 /** Planned and actual work by quarter, as a table and as bars. */
 export function quarterlyProgressPage(
   {year, years, planId, quarters}: QuarterlyProgressPageData,
-  {ability, today, t}: PageReader,
+  {ability, today, t}: PageViewerContext,
 ) {
   const title = t('schedule.comparison.title')
   const total = quarters.reduce(
@@ -65,7 +65,7 @@ const labelWidth = 96
 const valueWidth = 64
 
 /** Two bars for each quarter: person-days planned and worked. */
-function buildQuarterChart(quarters: readonly QuarterWorkTotals[], t: PageReader['t']) {
+function buildQuarterChart(quarters: readonly QuarterWorkTotals[], t: PageViewerContext['t']) {
   const pairs = quarters.map(({quarter, plannedDays, minutes}) => ({
     label: t('schedule.comparison.quarter', {quarter}),
     values: [plannedDays, minutesToPersonDays(minutes)] as const,

@@ -2,7 +2,7 @@ import {can, type Translate, translator} from '#core'
 import {readJson} from '#lib'
 import {isAfterLastServiceDay, type LastServiceDayLookup} from '#modules/personnel'
 import {type Calendar, fiscalYearOf, formatDay, fullName, type Lang} from '#thai'
-import {confirmButton, type PageReader} from '#web'
+import {confirmButton, type PageViewerContext} from '#web'
 import {engagementBadge, formatEngagementNumber} from '../../fieldwork/engagement/engagement.page.ts'
 import {engagementPath, isEngagementOver} from '../../fieldwork/engagement/engagement.ts'
 import type {UnopenedPlanItem} from '../../fieldwork/engagement/engagement-list.store.ts'
@@ -43,7 +43,7 @@ export type ScheduleData = {
 }
 
 /** Builds the schedule page: a table of auditors by month, the unscheduled work and all absences. */
-export function schedulePage(read: ScheduleData, reader: PageReader) {
+export function schedulePage(read: ScheduleData, reader: PageViewerContext) {
   const {unitId, year, slots, calendar} = read
   const {ability, lang, today, t} = reader
   const months = listFiscalYearMonths(year)
@@ -89,7 +89,7 @@ export function schedulePage(read: ScheduleData, reader: PageReader) {
   }
 }
 
-function departureNotices({storedSlots, lastDayOf, unitId}: ScheduleData, {today, lang, t}: PageReader) {
+function departureNotices({storedSlots, lastDayOf, unitId}: ScheduleData, {today, lang, t}: PageViewerContext) {
   const items = storedSlots
     .filter(
       (slot) =>
@@ -104,7 +104,7 @@ function departureNotices({storedSlots, lastDayOf, unitId}: ScheduleData, {today
 }
 
 /** Returns the warnings of the schedule's page that the printed table does not show. */
-export function listScheduleWarnings(read: ScheduleData, reader: PageReader): string[] {
+export function listScheduleWarnings(read: ScheduleData, reader: PageViewerContext): string[] {
   const {t} = reader
   const notices = [
     ...buildNewHolidayNotices(read.storedSlots, read.calendar, reader),
@@ -146,7 +146,7 @@ export function buildAuditorScheduleRows(
   }))
 }
 
-function buildTableRow({id, name, former, months}: AuditorScheduleRow, leads: boolean, {lang, t}: PageReader) {
+function buildTableRow({id, name, former, months}: AuditorScheduleRow, leads: boolean, {lang, t}: PageViewerContext) {
   const sum = (of: 'working' | 'away' | 'taken' | 'left') => months.reduce((all, each) => all + each[of], 0)
   return {
     id,
@@ -274,7 +274,7 @@ export function listUnscheduledWork({year, toPlace, unopened}: ScheduleData, lea
   ]
 }
 
-const buildAbsenceRows = ({auditors, leaves}: ScheduleData, {ability, lang, t}: PageReader) =>
+const buildAbsenceRows = ({auditors, leaves}: ScheduleData, {ability, lang, t}: PageViewerContext) =>
   leaves.flatMap((leave) => {
     const row = auditors.find(({id}) => id === leave.officialId)
     if (!row) return []

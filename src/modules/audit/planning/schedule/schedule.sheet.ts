@@ -2,12 +2,12 @@
 // to schedule, and each absence of an auditor.
 import type {Translate} from '#core'
 import type {ExportCellValue} from '#lib/sheets'
-import type {Sheet} from '#services/lists'
+import type {SpreadsheetExport} from '#services/lists'
 import {fullName} from '#thai'
 import {listUnscheduledWork, type ScheduleData} from './schedule.page.ts'
 import {type DateSpan, listFiscalYearMonths, personDaysByMonth} from './working-time.ts'
 
-export function buildScheduleWorkbook(read: ScheduleData, t: Translate): Sheet {
+export function buildScheduleWorkbook(read: ScheduleData, t: Translate): SpreadsheetExport {
   const {unitId, year, auditors, calendar} = read
   const months = listFiscalYearMonths(year)
   const datesOf = ({fromDay, toDay}: DateSpan) => [{date: fromDay}, {date: toDay}]

@@ -2,7 +2,7 @@
 
 import {type Ability, cachedQuery, type Reader, type SqlCondition, visible, withEvents} from '#core'
 import {pluckIds, readJson} from '#lib'
-import {findLeaveById, isIllness, type LeaveTable, listActiveLeave} from '#modules/personnel'
+import {findLeaveById, isMedicalLeaveKind, type LeaveTable, listActiveLeave} from '#modules/personnel'
 import {type Day, fiscalYearOf, fiscalYearStart} from '#thai'
 import {engagementLineageId} from '../../fieldwork/engagement/engagement.ts'
 import type {EngagementState} from '../../fieldwork/engagement/tables.ts'
@@ -191,7 +191,7 @@ const leaveToAbsence = ({
   ...row
 }: LeaveTable): Absence => ({
   ...{id, officialId, fromDay, toDay, version, recordedAt: row.recordedAt, recordedByName: row.recordedByName},
-  kind: kind === 'vacation' ? kind : isIllness(kind) ? 'sick' : 'leave',
+  kind: kind === 'vacation' ? kind : isMedicalLeaveKind(kind) ? 'sick' : 'leave',
   note: reason,
   isFixed: state !== 'waiting' || (kind !== 'vacation' && kind !== 'sick') || row.startsAtNoon + row.endsAtNoon > 0,
 })

@@ -2,7 +2,7 @@
 
 import {assertUnchanged, type Reader, type Tx} from '#core'
 import {invalid, invalidField, type Message, type Problem, Refusal} from '#lib'
-import {assertOfficialStays, isAfterLastServiceDay, loadLastServiceDayLookup} from '#modules/personnel'
+import {assertOfficialRemainsInUnit, isAfterLastServiceDay, loadLastServiceDayLookup} from '#modules/personnel'
 import {holidayCalendar} from '#services/settings'
 import {addDays, type Day, fiscalYearOf, fullName} from '#thai'
 import {lockOpenEngagement, openPlannedEngagement} from '../../fieldwork/engagement/engagement.actions.ts'
@@ -17,7 +17,7 @@ import {
   findCoolingOffEnd,
   listAuditorSlotsInPeriod,
   listEngagementSlots,
-  listTeamMembersFrom,
+  listTeamMembersFromDate,
   lockAuditor,
 } from './slot.store.ts'
 import {
@@ -50,7 +50,7 @@ export async function assertAuditorsInService(
   if (!officialIds.every((id) => auditors.some((row) => row.id === id && row.unitId === unitId)))
     throw invalidField('officialId', 'schedule.problem.notInService')
   for (const row of auditors.filter(({id}) => officialIds.includes(id)))
-    await assertOfficialStays(tx.db, 'officialId', {officialId: row.id, unitId, name: fullName(row)}, toDay)
+    await assertOfficialRemainsInUnit(tx.db, 'officialId', {officialId: row.id, unitId, name: fullName(row)}, toDay)
 }
 
 /** Removes duplicates by value, so that a message that applies to the whole team appears once. */
@@ -278,7 +278,7 @@ export async function listSlotsThatMoveTogether(
   moved: EngagementSlotTable,
 ) {
   if (notifiedOn === null) return []
-  const team = (await listTeamMembersFrom(db, id, today)).map(({officialId}) => officialId)
+  const team = (await listTeamMembersFromDate(db, id, today)).map(({officialId}) => officialId)
   const lastDayOf = await loadLastServiceDayLookup(db, team)
   return (await listEngagementSlots(db, id)).filter((row) => {
     const stays = row.toDay < moved.fromDay || (startedOn !== null && row.fromDay < today)

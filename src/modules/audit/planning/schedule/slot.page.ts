@@ -1,6 +1,6 @@
 import {can} from '#core'
 import {type Calendar, fiscalYearOf, formatDay} from '#thai'
-import {confirmButton, fact, type PageReader, pageHead} from '#web'
+import {confirmButton, fact, type PageViewerContext, pageHead} from '#web'
 import {engagementBadge, formatEngagementNumber} from '../../fieldwork/engagement/engagement.page.ts'
 import {engagementPath, isEngagementOver} from '../../fieldwork/engagement/engagement.ts'
 import {auditorPath} from '../auditor/auditor.ts'
@@ -12,7 +12,7 @@ import {countSpanWorkingDays} from './working-time.ts'
  * Builds the page of one slot in the audit schedule. It shows the auditor, the dates, the reason for accepting any
  * warnings, and the available actions.
  */
-export function slotPage(slot: SlotRow, calendar: Calendar, reader: PageReader) {
+export function slotPage(slot: SlotRow, calendar: Calendar, reader: PageViewerContext) {
   const {ability, lang, t} = reader
   const {id, title, name, fromDay, toDay, personDays, reason, version, engagementId, officialId} = slot
   const may = !isEngagementOver(slot) && can(ability, 'lead', 'Engagement', slot)
@@ -53,7 +53,7 @@ export function slotPage(slot: SlotRow, calendar: Calendar, reader: PageReader) 
 }
 
 /** Builds a notice that lists current and future slots which have lost working days to a new holiday. */
-export function buildNewHolidayNotices(slots: readonly SlotRow[], calendar: Calendar, {today, t}: PageReader) {
+export function buildNewHolidayNotices(slots: readonly SlotRow[], calendar: Calendar, {today, t}: PageViewerContext) {
   const items = slots.flatMap((slot) => {
     const {id, name, title, fromDay, toDay} = slot
     const days = toDay < today || isEngagementOver(slot) ? 0 : countDaysLostToHolidays(slot, calendar)

@@ -18,7 +18,13 @@ import {
   translatorFor,
   wantsJson,
 } from '#web'
-import {buildFieldError, multipleChoiceSchema, optionalText, optionalTickedValues, requiredText} from '#web/fields'
+import {
+  buildFieldError,
+  multipleChoiceSchema,
+  optionalCheckboxValuesSchema,
+  optionalText,
+  requiredText,
+} from '#web/fields'
 import {engagements} from '../../fieldwork/engagement/engagement.store.ts'
 import {isEngagementOver} from '../../fieldwork/engagement/engagement.ts'
 import {listUnopenedPlanItems} from '../../fieldwork/engagement/engagement-list.store.ts'
@@ -29,7 +35,7 @@ import {validateDateRangeOrder} from '../auditor/auditor.fields.ts'
 import {loadAuditorNames, visibleAuditors} from '../auditor/auditor.store.ts'
 import {plansPath} from '../plan/annual-audit-plan.ts'
 import {loadTeamSlotFormValues} from './first-free.ts'
-import {buildSchedulableOptions} from './placeable.ts'
+import {buildSchedulableAuditOptions} from './placeable.ts'
 import {listSchedulableEngagements} from './schedule.store.ts'
 import {auditorField, buildAuditorSelectOptions, scheduleCrumbs, schedulePeriodFields} from './schedule-forms.ts'
 import {
@@ -84,7 +90,7 @@ const teamFields = {
   ...slotFields,
   officialId: field.custom(
     {kind: 'checkboxes', label: 'schedule.slot.auditor'},
-    optionalTickedValues().refine((ids) => ids.length > 0, 'form.choiceRequired'),
+    optionalCheckboxValuesSchema().refine((ids) => ids.length > 0, 'form.choiceRequired'),
   ),
   personDays: field.integer(1, maxSlotPersonDays, {
     label: 'schedule.slot.personDays',
@@ -355,7 +361,7 @@ async function readChoices(ctx: Ctx, deps: Deps) {
   for (const year of new Set([first, now, now + 1]))
     unopened.push(...(await listUnopenedPlanItems(db, unit.id, year)).map((row) => ({...row, year})))
   const toPlace = await listSchedulableEngagements(db, ability, unit.id, null, clock.today())
-  const placeables = buildSchedulableOptions(toPlace, unopened, translatorFor(ctx))
+  const placeables = buildSchedulableAuditOptions(toPlace, unopened, translatorFor(ctx))
   const offer = {unitId: unit.id, year: first, placeables, auditors: await listUnitAuditors(ctx, deps, unit.id)}
   return {...offer, ...(await loadTeamSlotFormValues(ctx, deps, offer))}
 }

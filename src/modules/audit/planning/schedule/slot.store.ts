@@ -120,7 +120,7 @@ export const listAuditorSlotsInPeriod = (db: Reader, officialId: string, {fromDa
     .execute()
 
 /** The members of an engagement's team on a day or later. */
-export const listTeamMembersFrom = (db: Reader, engagementId: string, day: Day): Promise<EngagementMemberTable[]> =>
+export const listTeamMembersFromDate = (db: Reader, engagementId: string, day: Day): Promise<EngagementMemberTable[]> =>
   db
     .selectFrom('engagementMember')
     .selectAll()

@@ -6,7 +6,7 @@ import {
   type ConcatenatedColumns,
   cached,
   cachedConcatenatedQuery,
-  canOnMatchingRows,
+  canAccessAllMatchingRows,
   forceIndexHint,
   isDatabaseServer,
   likePattern,
@@ -124,7 +124,7 @@ const readPermittedRows = async <R>(
   {unitId, conditions}: AuditableListQuery,
   limit: number,
 ): Promise<R[]> =>
-  canOnMatchingRows(ability, 'read', 'Auditable', {unitId}) ? readRows(db, scan, conditions, limit) : []
+  canAccessAllMatchingRows(ability, 'read', 'Auditable', {unitId}) ? readRows(db, scan, conditions, limit) : []
 
 function readRows<R>(
   db: Reader,
@@ -169,7 +169,7 @@ export async function listAuditables(
   listQuery: AuditableListQuery,
   {from, limit}: PageRequest<UniverseCursor>,
 ): Promise<ListedAuditable[]> {
-  if (!canOnMatchingRows(ability, 'read', 'Auditable', {unitId: listQuery.unitId})) return []
+  if (!canAccessAllMatchingRows(ability, 'read', 'Auditable', {unitId: listQuery.unitId})) return []
   return from
     ? readRows(db, listScan, withCursor(listQuery, from).conditions, limit)
     : firstPage(db, listQuery.conditions, limit)
@@ -207,7 +207,7 @@ export async function countAuditables(
   listQuery: AuditableListQuery,
   maxCount: number,
 ): Promise<number> {
-  if (!canOnMatchingRows(ability, 'read', 'Auditable', {unitId: listQuery.unitId})) return 0
+  if (!canAccessAllMatchingRows(ability, 'read', 'Auditable', {unitId: listQuery.unitId})) return 0
   const text = `select count(*) as count from (select id from auditable where ${whereOf(listQuery.conditions)} limit ${maxCount}) as found`
   const [found] = await cachedCount(db, text, valuesOf(listQuery.conditions))
   return Number(found?.count ?? 0)

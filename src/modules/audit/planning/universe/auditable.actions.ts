@@ -170,7 +170,7 @@ const officeDutyDefaults = {
  * @returns the number of duties added
  * @throws Refusal not-found, forbidden; conflict: the year is frozen; invalid: no duty was selected
  */
-export async function addOfficeDuties(tx: Tx, unitId: string, year: number, keys: ReadonlySet<string>) {
+export async function addOfficeDutiesToUniverse(tx: Tx, unitId: string, year: number, keys: ReadonlySet<string>) {
   const basis = await requireEditableUniverseYear(tx, unitId, year)
   const groups = listOfficeDutyGroups(await listAuditableAgencies(tx.db), await listYearAuditables(tx.db, unitId, year))
   const chosen = groups.flatMap(({agency, duties}) =>

@@ -2,7 +2,7 @@ import {can, canSome, type Translate} from '#core'
 import {createObjectCache, readJson} from '#lib'
 import {type RecordTimeline, toHistoryViewModel} from '#services/history'
 import {formatBaht, formatDay} from '#thai'
-import {confirmButton, fact, type PageReader, pageHead} from '#web'
+import {confirmButton, fact, type PageViewerContext, pageHead} from '#web'
 import type {AuditableTable, RiskOpinionTable} from '../../tables.ts'
 import {planPath} from '../plan/annual-audit-plan.ts'
 import {classifyRiskScore, type PlanningBasis, riskFactorKeys} from '../plan/planning-basis.ts'
@@ -48,7 +48,7 @@ type AuditablePageData = {
 }
 
 /** Builds the page of one auditable area, with its budget, each auditor's risk scores and its history. */
-export function auditablePage(read: AuditablePageData, {ability, lang, t}: PageReader) {
+export function auditablePage(read: AuditablePageData, {ability, lang, t}: PageViewerContext) {
   const {row, track, drafted, opinions, basis, past, plans, open, concluded, history} = read
   const path = auditablePath(row.id)
   const may = can(ability, 'draft', 'Auditable', row)

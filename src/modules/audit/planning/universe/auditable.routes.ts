@@ -14,7 +14,7 @@ import {
   translatorFor,
   withdrawalButton,
 } from '#web'
-import {optionalTickedValues} from '#web/fields'
+import {optionalCheckboxValuesSchema} from '#web/fields'
 import {agenciesById, agencyOptions, listAuditableAgencies} from '../../agencies.ts'
 import {requireOwnAuditUnit} from '../../own-unit.ts'
 import {findDraftPlanId} from '../plan/annual-audit-plan.store.ts'
@@ -26,7 +26,7 @@ import {findRiskAssessment, listAuditorRiskScores} from '../risk/risk-assessment
 import {isRiskAssessmentConcluded} from '../risk/risk-assessment.ts'
 import {
   addAuditable,
-  addOfficeDuties,
+  addOfficeDutiesToUniverse,
   auditableWithdrawal,
   changeAuditable,
   copyUniverseFromLastYear,
@@ -72,7 +72,7 @@ import {buildAuditUniverseSheet} from './universe-workbook.ts'
 
 const dutiesField = field.custom(
   {kind: 'checkboxes', label: 'audit.officeDuties.of', optional: true},
-  optionalTickedValues(),
+  optionalCheckboxValuesSchema(),
 )
 
 /** Builds the checkboxes for one group's duties. Duties already in the audit universe are ticked and read-only. */
@@ -110,7 +110,10 @@ function officeDutyRoutes(router: Routes, deps: Deps): void {
       }
     },
     async run(tx, {unitId}, {year, ...groups}) {
-      return {year, count: await addOfficeDuties(tx, unitId, year, new Set(Object.values<string[]>(groups).flat()))}
+      return {
+        year,
+        count: await addOfficeDutiesToUniverse(tx, unitId, year, new Set(Object.values<string[]>(groups).flat())),
+      }
     },
     redirect: ({year}) => `${universeYearPath(year)}&kind=duty`,
     flash: ({count}) => ({key: 'audit.said.dutiesAdded', values: {count}}),
@@ -299,9 +302,9 @@ function trackRecordRoutes(router: Routes, deps: Deps): void {
     fields: {
       engagements: field.custom(
         {kind: 'checkboxes', label: 'track.tie.engagements', optional: true},
-        optionalTickedValues(),
+        optionalCheckboxValuesSchema(),
       ),
-      was: field.hidden(optionalTickedValues()),
+      was: field.hidden(optionalCheckboxValuesSchema()),
     },
     async widgets(auditable, t) {
       const offered = await offeredFor(auditable)

@@ -1,7 +1,7 @@
 import type {Caller, Deps, Tx} from '#core'
 import {conflict, invalidField, notFound, readJson} from '#lib'
 import type {ParsedTable} from '#lib/tables'
-import {buildUnitVocabularies, toImportUnits, unitDirectory} from '#modules/personnel'
+import {buildUnitColumnAllowedValues, toImportUnits, unitDirectory} from '#modules/personnel'
 import {deleteUploadedFile, type ImportHandler, type ImportParameters, type UploadReference} from '#services/imports'
 import {agenciesById} from '../../agencies.ts'
 import {recountAuditYear} from '../../audit-year.store.ts'
@@ -54,7 +54,7 @@ export async function buildUniverseImport(
   return {
     office: {area: 'audit', unitId},
     from: {label: 'audit.import.title', href: `${universePath}/import?year=${year}`},
-    form: {...buildUniverseTableForm(buildUnitVocabularies(units).unit), target: {fiscalYear: Number(year)}},
+    form: {...buildUniverseTableForm(buildUnitColumnAllowedValues(units).unit), target: {fiscalYear: Number(year)}},
     async take(tx, taken, table) {
       await saveImport(tx, {...taken, unitId, year: Number(year)}, table)
       return {location: `${universePath}/imports/${taken.id}`}

@@ -3,12 +3,12 @@
 import {translator} from '#core'
 import {
   buildVocabulary,
+  type ColumnAllowedValues,
   cleanCell,
   decodeRowPosition,
   type ImportTableDefinition,
   type ParsedTable,
   type TableRow,
-  type Vocabulary,
 } from '#lib/tables'
 import {type ColumnProblem, collectColumnProblems, listDifferingFields, noteExistingRow} from '#services/imports'
 import {rowSchema} from '#web'
@@ -36,7 +36,7 @@ export type UniverseImportRow = {row: number; sheet?: string; name: string; agen
  * Builds the accepted values of an import column from their Thai and English labels, because an export can be in either
  * language.
  */
-export const buildBilingualVocabulary = (key: string, values: readonly string[]): Vocabulary =>
+export const buildBilingualAllowedValues = (key: string, values: readonly string[]): ColumnAllowedValues =>
   buildVocabulary(
     key,
     values.map((value) => ({
@@ -46,22 +46,22 @@ export const buildBilingualVocabulary = (key: string, values: readonly string[])
     })),
   )
 
-export function buildUniverseTableForm(units: Vocabulary): ImportTableDefinition<UniverseField> {
+export function buildUniverseTableForm(units: ColumnAllowedValues): ImportTableDefinition<UniverseField> {
   /**
    * Resolves an agency name. The sheet has no separate column for groups, so a group name that several offices share
    * must be written with its office.
    */
-  const read: Vocabulary['read'] = (name, within) => {
+  const read: ColumnAllowedValues['read'] = (name, within) => {
     const unit = units.read(name, within)
     const isSeveral = typeof unit !== 'string' && unit.problem.key === 'workbook.unit.several'
     return isSeveral ? {problem: {key: 'audit.import.agencySeveral', values: {name}}, hint: null} : unit
   }
-  const labels: Partial<Record<UniverseField, Vocabulary>> = {
+  const labels: Partial<Record<UniverseField, ColumnAllowedValues>> = {
     agencyId: {...units, read},
     // A heading row inside the spreadsheet may name the agency of the rows below it, but is never read as their type of
     // auditable area. If the sheet gives no types, the user is asked to choose one type for all rows.
-    kind: {...buildBilingualVocabulary('audit.auditable.kind', auditableKinds), inLine: () => []},
-    budgetSource: buildBilingualVocabulary('audit.source', budgetSources),
+    kind: {...buildBilingualAllowedValues('audit.auditable.kind', auditableKinds), inLine: () => []},
+    budgetSource: buildBilingualAllowedValues('audit.source', budgetSources),
   }
   const columns = columnsRead.map((column) => ({...column, kind: labels[column.field] ?? column.kind}))
   return {name: 'universe', maxRows: maxUniverseImportRows, columns}

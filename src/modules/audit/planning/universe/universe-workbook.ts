@@ -3,7 +3,7 @@
 
 import type {Translate} from '#core'
 import type {ExportCellValue} from '#lib/sheets'
-import type {Sheet} from '#services/lists'
+import type {SpreadsheetExport} from '#services/lists'
 import type {Agency} from '../../agencies.ts'
 import type {UniverseCursor} from './auditable.ts'
 import type {ExportedAuditable} from './auditable-list.store.ts'
@@ -22,7 +22,7 @@ export function buildAuditUniverseSheet(
   fetch: Fetch,
   known: Lookups,
   t: Translate,
-): Omit<Sheet, 'eventOf'> {
+): Omit<SpreadsheetExport, 'eventOf'> {
   async function* rows(): AsyncGenerator<ExportCellValue[], undefined> {
     for (let from: UniverseCursor | null = null; ; ) {
       const some: ExportedAuditable[] = await fetch(from, batchSize)

@@ -3,7 +3,7 @@
 import type {Ability, Translate} from '#core'
 import {createObjectCache} from '#lib'
 import {formatBaht, formatDay} from '#thai'
-import type {PageReader} from '#web'
+import type {PageViewerContext} from '#web'
 import {buildPager, buildTranslatedOptions, confirmButton, withQuery} from '#web'
 import {type Agency, agencyOptions} from '../../agencies.ts'
 import {auditTabs} from '../../audit-tabs.ts'
@@ -42,14 +42,14 @@ const cachedFrame = createObjectCache<Ability, Frame>(100)
 
 type Frame = ReturnType<typeof makeFrame>
 
-function getPageFrame(read: UniversePageData, reader: PageReader): Frame {
+function getPageFrame(read: UniversePageData, reader: PageViewerContext): Frame {
   const {filter, years, counted} = read
   if (filter.text !== undefined) return makeFrame(read, reader)
   const key = `${reader.lang} ${universeFilterParams(filter).join()} ${years.join()} ${counted}`
   return cachedFrame(reader.ability, key, () => makeFrame(read, reader))
 }
 
-function makeFrame({filter, years, counted, agencies}: UniversePageData, {ability, t}: PageReader) {
+function makeFrame({filter, years, counted, agencies}: UniversePageData, {ability, t}: PageViewerContext) {
   const title = t('audit.universe.title')
   const fields = universeFilterParams(filter)
   const narrowed = universeFilterParams(filter, 'text').slice(1)
@@ -83,7 +83,7 @@ function makeFrame({filter, years, counted, agencies}: UniversePageData, {abilit
   }
 }
 
-export function universePage(read: UniversePageData, reader: PageReader) {
+export function universePage(read: UniversePageData, reader: PageViewerContext) {
   const {rows, filter, counted, onFirst, frozen, may} = read
   const {t} = reader
   const {address, workbook, ...frame} = getPageFrame(read, reader)
@@ -125,7 +125,11 @@ export function buildFiscalYearTabs(path: string, current: number, known: readon
     .map((year) => ({label: String(year), href: `${path}?year=${year}`, current: year === current}))
 }
 
-function buildListItems(rows: ListedAuditable[], {basis, agencies, trackOf}: UniversePageData, {lang, t}: PageReader) {
+function buildListItems(
+  rows: ListedAuditable[],
+  {basis, agencies, trackOf}: UniversePageData,
+  {lang, t}: PageViewerContext,
+) {
   const {kinds, sources, outside, closed, never} = rowLabels(t)
   return rows.map((row) => {
     const agency = agencies.get(row.agencyId)

@@ -6,9 +6,9 @@ import {
   formatItaScore,
   type IntegrityMeasure,
   type ItaResult,
+  integrityMeasurePath,
   itaResultPath,
   itaScoreParts,
-  measurePath,
   measurePlanTypes,
   measuresPath,
   yearMeasuresPath,
@@ -53,7 +53,11 @@ export function measuresPage({year, rows, result, mayKeep, today}: MeasurePageDa
       add: mayKeep ? `${measuresPath}/new?year=${year}&plan=${plan}` : null,
       rows: rows
         .filter((row) => row.plan === plan)
-        .map((row) => ({...row, href: mayKeep ? measurePath(row.id) : null, badge: measureBadge(row, today, t)})),
+        .map((row) => ({
+          ...row,
+          href: mayKeep ? integrityMeasurePath(row.id) : null,
+          badge: measureBadge(row, today, t),
+        })),
     })),
     result: {
       title: t('measure.resultOf', {year: year - 1}),

@@ -1,7 +1,7 @@
 import {type Action, can, type Deps, type Translate} from '#core'
 import {notFound, orNotFound, type Problem} from '#lib'
 import {findRootUnitId} from '#modules/compliance'
-import {isGroup, unitDirectory} from '#modules/personnel'
+import {isSubunitWithinOffice, unitDirectory} from '#modules/personnel'
 import {arabicDigits, type Day, fiscalYearEnd, fiscalYearOf, fiscalYearStart} from '#thai'
 import {
   type Ctx,
@@ -11,7 +11,7 @@ import {
   getPageReader,
   type Input,
   loadById,
-  loadEarlierWorkCard,
+  loadPriorYearBacklogCard,
   parseQueryParams,
   type Routes,
   show,
@@ -27,12 +27,12 @@ import {
   formatItaScore,
   type IntegrityMeasure,
   integrityMeasureEntity,
+  integrityMeasurePath,
   integrityMeasureSubject,
   itaResultPath,
   itaScoreParts,
   listEarlierUnreportedMeasures,
   listIntegrityMeasures,
-  measurePath,
   measurePlanTypes,
   measuresPath,
   yearMeasuresPath,
@@ -151,7 +151,7 @@ function measureForms(router: Routes, deps: Deps): void {
     created: true,
   })
   form('change', {
-    path: measurePath(':id'),
+    path: integrityMeasurePath(':id'),
     load: (ctx) => (ctx.method === 'POST' ? editable(ctx) : requireMeasure(ctx, deps)),
     // The edit form is a measure's only page, so read-only users are redirected to the year's list.
     elsewhere: (row, {state}) =>
@@ -166,7 +166,7 @@ function measureForms(router: Routes, deps: Deps): void {
       integrityMeasureEntity.change(tx, await integrityMeasureEntity.lockForUpdate(tx, id, 'edit', version), input),
   })
   form('removal', {
-    postTo: `${measurePath(':id')}/remove`,
+    postTo: `${integrityMeasurePath(':id')}/remove`,
     load: (ctx) => requireMeasure(ctx, deps),
     ...withdrawalButton(deps, measureWithdrawal),
     flash: 'measure.said.removed',
@@ -202,11 +202,11 @@ async function showYear(ctx: Ctx, deps: Deps): Promise<void> {
   const canEdit = can(ctx.state.caller.ability, 'edit', integrityMeasureSubject, {unitId})
   const page = measuresPage({year, rows, result, mayKeep: canEdit, today: deps.clock.today()}, translatorFor(ctx))
   const reader = getPageReader(ctx, deps)
-  const earlier = await loadEarlierWorkCard(year, reader, async () =>
+  const earlier = await loadPriorYearBacklogCard(year, reader, async () =>
     (await listEarlierUnreportedMeasures(deps.db, reader.ability, year)).map(({id, title, fiscalYear, owner}) => ({
       label: title,
       note: `${reader.t('list.ofYear', {year: fiscalYear})} · ${owner}`,
-      href: canEdit ? measurePath(id) : yearMeasuresPath(fiscalYear),
+      href: canEdit ? integrityMeasurePath(id) : yearMeasuresPath(fiscalYear),
     })),
   )
   show(ctx, deps, 'duties/openness/measures', {...page, earlier})
@@ -216,14 +216,14 @@ async function showYear(ctx: Ctx, deps: Deps): Promise<void> {
 async function divisionNames({db}: Deps): Promise<string[]> {
   const directory = await unitDirectory(db)
   return [...directory.values()]
-    .filter((unit) => isGroup(unit) && directory.get(unit.officeId)?.kind === 'provincial-office')
+    .filter((unit) => isSubunitWithinOffice(unit) && directory.get(unit.officeId)?.kind === 'provincial-office')
     .map(({name}) => name)
 }
 
 const removalButton = ({id, title, version}: IntegrityMeasure, t: Translate) =>
   confirmButton(
     {
-      action: `${measurePath(id)}/remove`,
+      action: `${integrityMeasurePath(id)}/remove`,
       label: t('measure.remove'),
       what: t('measure.removeWhat', {title}),
       version,

@@ -68,7 +68,7 @@ export const itaResultSubject = 'ItaResult'
 
 export const measuresPath = '/duties/measures'
 export const yearMeasuresPath = (year: number): string => `${measuresPath}?year=${year}`
-export const measurePath = (id: string): string => `${measuresPath}/${id}`
+export const integrityMeasurePath = (id: string): string => `${measuresPath}/${id}`
 export const itaResultPath = (year: number): string => `${measuresPath}/result?year=${year}`
 
 export const formatItaScore = (hundredths: number): string => (hundredths / 100).toFixed(2)
@@ -81,7 +81,7 @@ export const integrityMeasureEntity = entity('integrityMeasure', {
   page: {
     label: 'measure.one',
     messages: 'measure',
-    href: measurePath,
+    href: integrityMeasurePath,
     abilities({allow, provinces}) {
       for (const subject of [integrityMeasureSubject, itaResultSubject] as const) {
         allow('read', subject, {unitId: {$in: provinces(...provinceStaffRoles)}})
@@ -128,7 +128,7 @@ const dueMeasuresQuery = cachedQuery((db: Reader, {rows, by}: {rows: SqlConditio
 )
 
 /** Lists a task for each measure that has no result and is overdue or due soon, for users who may record the result. */
-export async function measureTasks({db, clock}: Deps, {ability}: Caller): Promise<Task[]> {
+export async function listDueIntegrityMeasureTasks({db, clock}: Deps, {ability}: Caller): Promise<Task[]> {
   if (!canSome(ability, 'edit', integrityMeasureSubject)) return []
   const due = await dueMeasuresQuery(db, {
     rows: visible(ability, 'read', integrityMeasureSubject, 'integrityMeasure'),
@@ -137,7 +137,7 @@ export async function measureTasks({db, clock}: Deps, {ability}: Caller): Promis
   return due.map(({id, title, dueOn}) => ({
     label: {key: 'measure.task'},
     about: {key: 'measure.about', values: {title}},
-    href: measurePath(id),
+    href: integrityMeasurePath(id),
     dueOn,
   }))
 }

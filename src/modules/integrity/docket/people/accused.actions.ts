@@ -1,9 +1,9 @@
 // The forms that add and remove a docket's accused, and confirm an accused's account.
 
 import {conflict, pluckIds} from '#lib'
-import {administrations, levelsByPositionType, personnelTypes} from '#modules/personnel'
+import {administrationLevels, levelsByPositionType, personnelTypes} from '#modules/personnel'
 import {isSameFullName, nameWithoutTitle} from '#thai'
-import {plainOptions} from '#web'
+import {toUntranslatedOptions} from '#web'
 import {withdrawSteps} from '../../correction/correction.actions.ts'
 import * as ask from '../../step/ask.ts'
 import type {DocketStepContext} from '../../step/step.ts'
@@ -31,7 +31,7 @@ export const addAccusedForm = definePeopleForm({
   name: 'accusation',
   path: 'accused/new',
   by: 'edit',
-  asks: (at) => ({official: ask.official(officialLookupContext(at))}),
+  asks: (at) => ({official: ask.officialPickerQuestion(officialLookupContext(at))}),
   problems: ({accused}, {official}) =>
     official && accused.some(({officialId}) => officialId === official.officialId)
       ? [docketFormProblem('official', 'accusedAlready', {name: official.name})]
@@ -49,12 +49,14 @@ export const addOutsideAccusedForm = definePeopleForm({
   asks: async ({db}) => ({
     name: ask.text(240, {label: 'dockets.field.fullName'}),
     post: ask.text(240, {label: 'docket.field.post'}),
-    personnelType: ask.optionalSingleChoice(plainOptions(personnelTypes), {label: 'docket.field.personnelType'}),
-    rank: ask.optionalSingleChoice(plainOptions(ranks), {label: 'position.rank'}),
+    personnelType: ask.optionalSingleChoice(toUntranslatedOptions(personnelTypes), {
+      label: 'docket.field.personnelType',
+    }),
+    rank: ask.optionalSingleChoice(toUntranslatedOptions(ranks), {label: 'position.rank'}),
     agency: ask.optionalText(240, {label: 'docket.field.agency'}),
     ministry: ask.optionalText(240, {label: 'docket.field.ministry', suggestions: await listKnownMinistries(db)}),
     department: ask.optionalText(240, {label: 'docket.field.department'}),
-    administration: ask.optionalSingleChoice(ask.translatedChoices('position.administration', administrations), {
+    administration: ask.optionalSingleChoice(ask.translatedChoices('position.administration', administrationLevels), {
       label: 'docket.field.administration',
     }),
   }),
@@ -82,7 +84,7 @@ export const removeAccusedForm = definePeopleForm({
   by: 'edit',
   about: ({accused, row}) => requireRowInList(accused, row).name,
   isCorrection: true,
-  asks: () => ({reason: ask.lines(1000, {label: 'docket.field.removedReason'})}),
+  asks: () => ({reason: ask.multilineTextQuestion(1000, {label: 'docket.field.removedReason'})}),
   async act(tx, at, {reason}) {
     const {accused, row, docket} = at
     requireOpen(at)

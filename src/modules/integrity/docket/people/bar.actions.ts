@@ -5,7 +5,7 @@ import {conflict} from '#lib'
 import {invalidateAllAbilities} from '#services/accounts'
 import * as ask from '../../step/ask.ts'
 import {isBarredFromDocket, isSameDocketPerson} from '../concern.ts'
-import {docketBars} from '../docket.store.ts'
+import {docketBarredPeople} from '../docket.store.ts'
 import type {Dossier} from '../dossier.ts'
 import {addDocketBar, refreshDocketAccess} from '../guard.ts'
 import {raiseDocketAlert} from '../oversight.ts'
@@ -19,9 +19,9 @@ import {
   validateChosenPerson,
 } from './person-choice.ts'
 
-const reason = () => ask.lines(1000, {label: 'dockets.field.reason'})
+const reason = () => ask.multilineTextQuestion(1000, {label: 'dockets.field.reason'})
 
-export const addBarForm = definePeopleForm({
+export const barPersonFromDocketForm = definePeopleForm({
   name: 'barring',
   path: 'bars/new',
   by: 'assign',
@@ -64,7 +64,7 @@ export const liftBarForm = definePeopleForm({
   path: 'bars/:row/lifting',
   by: 'assign',
   about: ({bars, row}) => requireRowInList(bars, row).name,
-  asks: () => ({reason: ask.lines(1000, {label: 'docket.field.liftedReason'})}),
+  asks: () => ({reason: ask.multilineTextQuestion(1000, {label: 'docket.field.liftedReason'})}),
   async act(tx, at, {reason}) {
     const bar = requireRowInList(at.bars, at.row)
     const {id, unitId} = at.docket
@@ -73,7 +73,7 @@ export const liftBarForm = definePeopleForm({
     for (const each of at.bars.filter(
       (other) => other.liftedReason === null && (other === bar || isSameDocketPerson(other, bar)),
     ))
-      await docketBars.change(tx, each, {liftedReason: reason}, 'unbarred', {unitId})
+      await docketBarredPeople.change(tx, each, {liftedReason: reason}, 'unbarred', {unitId})
     await raiseDocketAlert(tx, at, {key: 'dockets.alert.lifted', values: {name: bar.name}, concerns: bar.accountId})
     await refreshDocketAccess(tx, id)
     await invalidateAllAbilities(tx)

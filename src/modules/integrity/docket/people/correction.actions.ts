@@ -3,7 +3,7 @@
 import {type Ability, can, type Tx} from '#core'
 import {conflict, forbidden, readJson} from '#lib'
 import {loadRuleDeadlines} from '#modules/compliance'
-import {noteLateEntry, restoreLatestPaperEntry} from '#services/from-paper'
+import {logBackdatedActionForAuditors, restoreLatestPaperEntry} from '#services/from-paper'
 import {readSetting} from '#services/settings'
 import type {Day} from '#thai'
 import {buildFieldError} from '#web/fields'
@@ -71,12 +71,12 @@ function buildCorrectionFields(at: DocketStepContext): ask.StepQuestions {
     title: ask.text(240, filled('title')),
     category: ask.singleChoice(ask.translatedChoices('docket.category', complaintCategories), filled('category')),
     ...(at.docket.channel !== 'web' && {
-      receivedOn: ask.optionalDay(filled('receivedOn')),
+      receivedOn: ask.optionalDateQuestion(filled('receivedOn')),
       letter: ask.optionalText(120, {...filled('letter'), width: 'medium'}),
     }),
     ...(stored.sender && {sender: ask.optionalText(240, filled('sender'))}),
-    ...(origin?.day && {originOn: ask.optionalDay({...filled('originOn'), label: origin.label})}),
-    reason: ask.lines(1000, {label: 'dockets.field.reason'}),
+    ...(origin?.day && {originOn: ask.optionalDateQuestion({...filled('originOn'), label: origin.label})}),
+    reason: ask.multilineTextQuestion(1000, {label: 'dockets.field.reason'}),
   }
 }
 
@@ -126,7 +126,7 @@ export const docketCorrectionForm = definePeopleForm({
     const {originOn, ...columns} = changes
     await dockets.change(tx, at.docket, columns, 'corrected')
     if (columns.receivedOn)
-      await noteLateEntry(tx, at.deps, 'docket-received', {subjectId: id, unitId}, columns.receivedOn)
+      await logBackdatedActionForAuditors(tx, at.deps, 'docket-received', {subjectId: id, unitId}, columns.receivedOn)
     if (columns.receivedOn) await alertEarlierReceipt(tx, at, columns.receivedOn)
     if (columns.receivedOn || originOn) await redateOriginStep(tx, at, {...stored, ...changes})
     const summary = Object.entries(stored).flatMap(([name, was]) =>
@@ -185,7 +185,7 @@ export const docketReinstatementForm = definePeopleForm({
   asks({ability, docket}) {
     if (docket.state !== 'withdrawn') throw conflict('dockets.problem.notWithdrawn')
     if (!canReinstateDocket(ability, docket)) throw forbidden()
-    return {reason: ask.lines(1000, {label: 'dockets.field.reason'})}
+    return {reason: ask.multilineTextQuestion(1000, {label: 'dockets.field.reason'})}
   },
   async act(tx, at, {reason}) {
     const withdrawal = at.steps.find(({kind}) => kind === 'entry-withdrawn') as DocketStep<'entry-withdrawn'>

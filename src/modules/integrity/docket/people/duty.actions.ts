@@ -6,7 +6,7 @@ import {invalidateAllAbilities} from '#services/accounts'
 import {addYears} from '#thai'
 import * as ask from '../../step/ask.ts'
 import type {DocketStepContext} from '../../step/step.ts'
-import {isBarredFromDocket, isSameDocketPerson, loadBarReasons} from '../concern.ts'
+import {isBarredFromDocket, isSameDocketPerson, loadDocketExclusionReasons} from '../concern.ts'
 import {docketDuties} from '../docket.store.ts'
 import {fallbackCaseManagerRole} from '../docket.ts'
 import {listOfficeHolderAccounts} from '../guard.store.ts'
@@ -28,7 +28,7 @@ export const isDocketAssignmentExpired = ({untilOn}: DocketDutyTable, today: str
 
 const validateAssignee = (at: DocketStepContext, input: PersonChoice, duty: DocketDutyTable['duty']) =>
   validateChosenPerson(at, input, async (person, field) => {
-    const [why] = await loadBarReasons(at, at, [person])
+    const [why] = await loadDocketExclusionReasons(at, at, [person])
     if (why) return docketFormProblem(field, 'concerned', {name: person.name, why})
     const hasIt = at.duties.some(
       (existing) =>
@@ -74,7 +74,7 @@ export const grantDocketReadAccessForm = definePeopleForm({
       ...((await needsFallbackVerifier(at)) ? (['committee-secretary'] as const) : []),
     ])),
     letter: ask.text(120, {width: 'medium'}),
-    untilOn: ask.day(),
+    untilOn: ask.dateQuestion(),
   }),
   async problems(at, input) {
     const {untilOn = at.today} = input
@@ -97,7 +97,7 @@ export const endAssignmentForm = definePeopleForm({
   path: 'duties/:row/end',
   by: 'assign',
   about: ({duties, row}) => requireRowInList(duties, row).name,
-  asks: () => ({reason: ask.lines(1000, {label: 'dockets.field.reason'})}),
+  asks: () => ({reason: ask.multilineTextQuestion(1000, {label: 'dockets.field.reason'})}),
   async act(tx, at, {reason}) {
     const duty = requireRowInList(at.duties, at.row)
     if (duty.duty === 'investigator') throw conflict('dockets.problem.byOrder')

@@ -7,7 +7,7 @@ import {withdrawPaperEntries} from '#services/from-paper'
 import {bangkokDay} from '#thai'
 import {wasHandedOverByCentre} from '../../centre/centre.store.ts'
 import {listComplainants} from '../../complainant/complainant.store.ts'
-import {officialBodyChannels} from '../../complaint/complaint.ts'
+import {complaintChannelsFromAuthorities} from '../../complaint/complaint.ts'
 import {complaintContentFields} from '../../complaint/letter.ts'
 import {retractDocketSteps} from '../../correction/correction.actions.ts'
 import {findDocketStepKind} from '../../kinds.ts'
@@ -51,7 +51,7 @@ export async function canWithdrawDocket(db: Reader, dossier: Dossier): Promise<b
   return !wasSigned && (await listMergedDocketIds(db, docket.id)).length === 0
 }
 
-const reason = () => ask.lines(1000, {label: 'dockets.field.reason'})
+const reason = () => ask.multilineTextQuestion(1000, {label: 'dockets.field.reason'})
 
 export const docketWithdrawalForm = definePeopleForm({
   name: 'withdrawal',
@@ -104,7 +104,8 @@ const listChangedFields = (at: DocketStepContext, input: Record<string, unknown>
 
 /** Derives a docket's `sender` and `anonymous` columns from its new channel. */
 async function deriveSenderColumns({db, docket}: DocketStepContext, channel: string) {
-  if (officialBodyChannels.includes(channel)) return {sender: thai(`docket.channel.${channel}`), anonymous: 0}
+  if (complaintChannelsFromAuthorities.includes(channel))
+    return {sender: thai(`docket.channel.${channel}`), anonymous: 0}
   const complainants = await listComplainants(db, docket.id)
   return {sender: null, anonymous: Number(complainants.every(({identitySealed}) => identitySealed === null))}
 }

@@ -12,7 +12,7 @@ import {
   confirmAccusedAccountForm,
   removeAccusedForm,
 } from './accused.actions.ts'
-import {addBarForm, docketRecusalForm, isAccused, liftBarForm} from './bar.actions.ts'
+import {barPersonFromDocketForm, docketRecusalForm, isAccused, liftBarForm} from './bar.actions.ts'
 import {canReinstateDocket, docketCorrectionForm, docketReinstatementForm} from './correction.actions.ts'
 import {
   assignOfficerForm,
@@ -23,14 +23,14 @@ import {
 } from './duty.actions.ts'
 import {canRewordDocket, canWithdrawDocket, docketRewordingForm, docketWithdrawalForm} from './entry.actions.ts'
 import {listAssignmentsWithUnconfirmedAccount, listOpenOfficialAccounts} from './people.store.ts'
-import {type PeopleForm, peopleFormPath} from './people.ts'
+import {type DocketPeopleFormDefinition, docketPeopleFormPath} from './people.ts'
 
 /** Creates a function that returns a form's link if `when` is truthy and the user may use the form. */
 const createFormLinker =
   ({opened: {docket, allowed}, t}: DocketPageContext) =>
-  (form: PeopleForm, when: unknown, row?: string) =>
+  (form: DocketPeopleFormDefinition, when: unknown, row?: string) =>
     when && (form.by === 'read' || allowed[form.by])
-      ? [{form: form.name, label: t(`dockets.${form.name}.title`), href: peopleFormPath(form, docket.id, row)}]
+      ? [{form: form.name, label: t(`dockets.${form.name}.title`), href: docketPeopleFormPath(form, docket.id, row)}]
       : []
 
 /**
@@ -113,7 +113,7 @@ export const docketPeopleSection: DocketSection = async (reading) => {
     })),
     mentioned: names.length > 0 ? t('dockets.mentioned', {names: names.join(', ')}) : null,
     assigning: [...link(assignOfficerForm, true), ...link(grantDocketReadAccessForm, true)],
-    barring: [...link(addBarForm, true), ...link(docketRecusalForm, true)],
+    barring: [...link(barPersonFromDocketForm, true), ...link(docketRecusalForm, true)],
   }
   return {view: 'integrity/docket/_people', model}
 }

@@ -4,7 +4,7 @@ import {type Ability, can} from '#core'
 import {conflict} from '#lib'
 import type {ResponsibilityHolder, ResponsibilityKind} from '#services/handover'
 import type {Day} from '#thai'
-import {appointIdentityCustodian, listCustodianCandidates} from '../../complainant/complainant.actions.ts'
+import {appointIdentityCustodian, listIdentityCustodianCandidates} from '../../complainant/complainant.actions.ts'
 import {buildStepContext} from '../../step/step-write.ts'
 import {loadDossiers} from '../docket.store.ts'
 import {docketPath, docketSubject} from '../docket.ts'
@@ -67,7 +67,7 @@ const custodian: ResponsibilityKind = {
   columns: ['custodian.account_id'],
   of: docketsWhere(({custodianId}, {holder}) => custodianId !== null && custodianId === holder.accountId),
   async pass(tx, {id, to}) {
-    const candidates = listCustodianCandidates(await lockDocketForAction(tx, id, 'assign'), tx.actor.accountId)
+    const candidates = listIdentityCustodianCandidates(await lockDocketForAction(tx, id, 'assign'), tx.actor.accountId)
     const [accountId] = candidates.find(([each]) => each === to?.accountId) ?? []
     if (!accountId) throw conflict('dockets.problem.cannotGuard')
     await appointIdentityCustodian(tx, id, accountId)

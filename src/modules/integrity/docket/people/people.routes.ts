@@ -4,11 +4,11 @@ import {createDocketCorrectionPreview} from '../../correction/consequences.ts'
 import {memberAccountConfirmationForm} from '../../resolution/admission.ts'
 import {getInitialAnswers, parseStepAnswers, questionsToFields} from '../../step/step-form.ts'
 import {buildStepContext} from '../../step/step-write.ts'
-import {canStillReadDocket, docketForms, redirectByDocketAccess} from '../docket-form.ts'
+import {buildDocketRedirectOptions, canStillReadDocket, docketForms} from '../docket-form.ts'
 import {lockDocketForAction, requireDocket} from '../lock.ts'
 import {raiseAlertsForNewAccessBars} from '../oversight.ts'
 import {addAccusedForm, addOutsideAccusedForm, confirmAccusedAccountForm, removeAccusedForm} from './accused.actions.ts'
-import {addBarForm, docketRecusalForm, liftBarForm} from './bar.actions.ts'
+import {barPersonFromDocketForm, docketRecusalForm, liftBarForm} from './bar.actions.ts'
 import {docketCorrectionForm, docketReinstatementForm} from './correction.actions.ts'
 import {
   assignOfficerForm,
@@ -17,7 +17,7 @@ import {
   grantDocketReadAccessForm,
 } from './duty.actions.ts'
 import {docketRewordingForm, docketWithdrawalForm} from './entry.actions.ts'
-import {peopleFormPath, throwIfProblems} from './people.ts'
+import {docketPeopleFormPath, throwIfProblems} from './people.ts'
 
 const accusedAndEntryForms = [
   addAccusedForm,
@@ -39,13 +39,13 @@ export function docketPeopleRoutes(router: Routes, deps: Deps): void {
     grantDocketReadAccessForm,
     endAssignmentForm,
     confirmAssigneeAccountForm,
-    addBarForm,
+    barPersonFromDocketForm,
     docketRecusalForm,
     liftBarForm,
     memberAccountConfirmationForm,
   ])
     form(each.name, {
-      path: peopleFormPath(each, ':id'),
+      path: docketPeopleFormPath(each, ':id'),
       async load(ctx: Ctx) {
         const opened = await requireDocket(ctx, deps, each.by)
         const {ability} = ctx.state.caller
@@ -65,10 +65,10 @@ export function docketPeopleRoutes(router: Routes, deps: Deps): void {
         const {answers, problems} = await parseStepAnswers(await each.asks(at), ctx.state.body)
         throwIfProblems([...problems, ...((await each.problems?.(at, answers)) ?? [])])
         await each.act(tx, at, answers)
-        await raiseAlertsForNewAccessBars(tx, at, {byHand: each === addBarForm})
+        await raiseAlertsForNewAccessBars(tx, at, {byHand: each === barPersonFromDocketForm})
         return canStillReadDocket(tx, id)
       },
-      ...redirectByDocketAccess(() => `dockets.${each.name}.said`),
+      ...buildDocketRedirectOptions(() => `dockets.${each.name}.said`),
       // Always show the success message after a reinstatement. Some users may read a docket only while it is withdrawn,
       // and would otherwise be told that they have been excluded from it.
       ...(each === docketReinstatementForm && {flash: 'dockets.reinstatement.said'}),

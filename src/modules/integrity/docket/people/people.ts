@@ -12,7 +12,7 @@ import {docketPath} from '../docket.ts'
  */
 export type PeopleFormContext = DocketStepContext & {row: string}
 
-export type PeopleForm<A extends StepQuestions = StepQuestions> = {
+export type DocketPeopleFormDefinition<A extends StepQuestions = StepQuestions> = {
   /** The form's name. Its messages are under `dockets.<name>`: `title`, `lead`, `said` and the field labels. */
   name: string
   /** The form's path, relative to the docket's path. */
@@ -33,9 +33,10 @@ export type PeopleForm<A extends StepQuestions = StepQuestions> = {
   act(tx: Tx, at: PeopleFormContext, input: StepAnswers<A>): Promise<unknown>
 }
 
-export const definePeopleForm = <A extends StepQuestions>(form: PeopleForm<A>) => form as unknown as PeopleForm
+export const definePeopleForm = <A extends StepQuestions>(form: DocketPeopleFormDefinition<A>) =>
+  form as unknown as DocketPeopleFormDefinition
 
-export const peopleFormPath = ({path}: PeopleForm, docketId: string, row = ':row'): string =>
+export const docketPeopleFormPath = ({path}: DocketPeopleFormDefinition, docketId: string, row = ':row'): string =>
   `${docketPath(docketId)}/${path.replace(':row', row)}`
 
 export const docketFormProblem = (field: string, name: string, values?: Message['values']): Problem => ({

@@ -34,7 +34,7 @@ export async function buildPersonChoiceFields(
   const personOf = (id: string | null): PersonReference | null => people.find(({accountId}) => accountId === id) ?? null
   return {
     account: {widget: chosen.widget, schema: chosen.schema.transform(personOf), say: () => null},
-    official: ask.optionalOfficial(officialLookupContext(at), {label: 'dockets.field.official'}),
+    official: ask.optionalOfficialPickerQuestion(officialLookupContext(at), {label: 'dockets.field.official'}),
   }
 }
 

@@ -74,7 +74,7 @@ export async function affectsDocketHandlingPosition(
   return found.length > 0
 }
 
-export async function listEntryOfficialIds(db: Reader, entryIds: string[]): Promise<string[]> {
+export async function listPersonnelEntryOwnerIds(db: Reader, entryIds: string[]): Promise<string[]> {
   if (entryIds.length === 0) return []
   const rows = await db
     .selectFrom('officialEntry')
@@ -113,7 +113,7 @@ export const listAccusedByAccounts = (db: Reader, accountIds: string[]) =>
  * Lists the docket access bars that earlier changes to these accounts or family records caused. A bar is attributed to
  * a change if both have the same timestamp and user.
  */
-export const listBarsCausedBy = (db: Reader, subjectIds: string[]) =>
+export const listAccessBarsFromChanges = (db: Reader, subjectIds: string[]) =>
   db
     .selectFrom('event')
     .innerJoin('docketBar as bar', (on) =>

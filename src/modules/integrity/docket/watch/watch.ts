@@ -5,20 +5,20 @@ import {listOfficialRelatives} from '#modules/personnel'
 import {invalidateAllAbilities, selectRoleHolders} from '#services/accounts'
 import type {JobRunner} from '#services/jobs'
 import type {Day} from '#thai'
-import {collectOfficialIds, type DocketOfficeHolder, determineBarReasons} from '../concern.ts'
-import {accusedRows, docketBars, docketDuties, loadDossiers} from '../docket.store.ts'
+import {collectOfficialIds, type DocketOfficeHolder, determineDocketExclusionReasons} from '../concern.ts'
+import {accusedRows, docketBarredPeople, docketDuties, loadDossiers} from '../docket.store.ts'
 import {caseManagerRoles} from '../docket.ts'
 import {hrStaffRoles} from '../duty-over.store.ts'
 import {listDocketOfficeHolders, listRegisteredOfficeHolders} from '../guard.store.ts'
 import {chooseCaseManagerRole, isBlockedByDocketBar, refreshDocketAccess} from '../guard.ts'
 import {
   affectsDocketHandlingPosition,
+  listAccessBarsFromChanges,
   listAccusedByAccounts,
   listActiveDocketAssignments,
-  listBarsCausedBy,
-  listEntryOfficialIds,
   listExpiredDocketAssignments,
   listFallbackManagerGrants,
+  listPersonnelEntryOwnerIds,
   listRoleGrantsByIds,
   loadDocketBatch,
 } from './watch.store.ts'
@@ -46,7 +46,7 @@ async function* findDocketsNeedingRefresh(
       const {docket, bars, accused} = dossier
       const people = [...watchers, ...dossier.duties]
       const relatives = collectOfficialIds([...people, ...accused]).flatMap((id) => files.get(id) ?? [])
-      const barReasons = determineBarReasons(dossier, people, relatives)
+      const barReasons = determineDocketExclusionReasons(dossier, people, relatives)
       const isOpen = people.some(
         (one, at) => barReasons[at] && ('duty' in one || !bars.some((bar) => isBlockedByDocketBar(bar, one))),
       )
@@ -114,8 +114,8 @@ async function alertNewFallbackManagers(tx: Tx, grantIds: string[]): Promise<voi
  * was corrected.
  */
 async function reconsiderBars(tx: Tx, changedIds: string[]): Promise<void> {
-  const caused = changedIds.length > 0 ? await listBarsCausedBy(tx.db, changedIds) : []
-  for (const {unitId, ...bar} of caused) await docketBars.remove(tx, bar, 'unbarred', {unitId})
+  const caused = changedIds.length > 0 ? await listAccessBarsFromChanges(tx.db, changedIds) : []
+  for (const {unitId, ...bar} of caused) await docketBarredPeople.remove(tx, bar, 'unbarred', {unitId})
   for (const id of new Set(caused.map(({docketId}) => docketId))) await refreshDocketAccess(tx, id)
 }
 
@@ -145,7 +145,7 @@ export async function syncDocketAccess(tx: Tx, events: readonly RecordedEvent[])
   if (ofOffice || accountIds.length + entryIds.length > 0) {
     const registered = await listRegisteredOfficeHolders(tx.db, tx.today)
     const watchers = await listDocketOfficeHolders(tx.db, tx.today, registered)
-    const officialIds = entryIds.length > maxIdsInQuery ? null : await listEntryOfficialIds(tx.db, entryIds)
+    const officialIds = entryIds.length > maxIdsInQuery ? null : await listPersonnelEntryOwnerIds(tx.db, entryIds)
     const isTouched = ({accountId, officialId}: DocketOfficeHolder) =>
       accountIds.includes(accountId ?? '') || officialIds?.includes(officialId ?? '')
     const whose = ofOffice || !officialIds || watchers.some(isTouched) ? null : {officialIds, accountIds}

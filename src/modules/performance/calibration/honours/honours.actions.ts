@@ -1,8 +1,8 @@
 import type {Deps, Tx} from '#core'
 import {conflict, invalidField} from '#lib'
-import {archiveIssuedDocument, attachSignedOriginal, type OriginalInput} from '#services/documents'
+import {archiveIssuedDocument, attachSignedOriginal, type SignedOriginalScanInput} from '#services/documents'
 import {field, type VersionedInput} from '#web'
-import {fullWeight, weightDecimalPlaces} from '../../decimal.ts'
+import {hundredPercentWeight, weightDecimalPlaces} from '../../decimal.ts'
 import {optionalDecimal} from '../../decimal-field.ts'
 import {buildNumberedRowKeys} from '../../forms.ts'
 import {assertValidAnnouncementNumber, lockEditableAppraisalRound} from '../../round/round.actions.ts'
@@ -11,7 +11,7 @@ import type {RatingBand} from '../../round/scheme.ts'
 import {honoursAnnouncementTemplate} from './honours.paper.ts'
 import {lockTopRatingsAnnouncement, topRatingsAnnouncements} from './honours.store.ts'
 
-const limits = {places: weightDecimalPlaces, min: 0, max: fullWeight}
+const limits = {places: weightDecimalPlaces, min: 0, max: hundredPercentWeight}
 
 /** Builds one form row per rating band, in order, for its salary increase percentage. */
 export const buildIncreasePercentRows = (bands: readonly RatingBand[]) =>
@@ -26,14 +26,14 @@ export const honoursFields = {
   number: field.text(120),
   percents: buildIncreasePercentRows([]),
 }
-type HonoursInput = VersionedInput<typeof honoursFields> & OriginalInput
+type HonoursInput = VersionedInput<typeof honoursFields> & SignedOriginalScanInput
 
 /**
  * Publishes the names of the officials with top ratings, as the round's announcement promises. Publishing again
  * corrects the earlier publication.
  * @throws Refusal conflict if no result has been released yet.
  */
-export async function publishHonours(
+export async function publishTopRatedOfficials(
   tx: Tx,
   deps: Deps,
   roundId: string,

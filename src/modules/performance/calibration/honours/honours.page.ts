@@ -9,7 +9,7 @@ import {appraisalsPath, formatAppraisalRoundName, getRoundScheme, roundPath, rou
 import {buildCalibrationTabs, type CalibrationUnitDirectory, findOfficeLabel, honoursPath} from '../calibration.ts'
 import type {CalibrationRound} from '../calibration-rounds.store.ts'
 import {type CalibrationContext, canSeeRoundScores} from '../round-selection.ts'
-import type {AppraisalHonoursTable} from '../tables.ts'
+import type {TopRatingsAnnouncementTable} from '../tables.ts'
 import type {TopRatedOfficialRow} from './honours.store.ts'
 import {honoursPrintPath, honoursPublicationPath, parseAnnouncedRaisePercents, publishedGrades} from './honours.ts'
 
@@ -18,7 +18,7 @@ export const honoursPageSize = 50
 export type HonoursPageData = {
   round: CalibrationRound
   /** The announcement of top ratings, or null until it is published. Before that, only HR sees the number of names. */
-  honours: AppraisalHonoursTable | null
+  honours: TopRatingsAnnouncementTable | null
   counts: ReadonlyMap<string, number>
   grade: string
   rows: readonly TopRatedOfficialRow[]
@@ -103,7 +103,7 @@ export function buildTopRatingsPrintout(
     round,
     honours,
     directory,
-  }: {round: AppraisalRoundRow; honours: AppraisalHonoursTable | undefined; directory: CalibrationUnitDirectory},
+  }: {round: AppraisalRoundRow; honours: TopRatingsAnnouncementTable | undefined; directory: CalibrationUnitDirectory},
   names: ReadonlyMap<string, readonly TopRatedOfficialRow[]>,
 ) {
   const reader = {t: thai}

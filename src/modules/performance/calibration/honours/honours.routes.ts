@@ -9,12 +9,12 @@ import {listAnnouncementNumberConfirmations} from '../../round/announcement-numb
 import {appraisalsCrumb, formatAppraisalRoundName, parseRatingBands, roundSubject} from '../../round/round.ts'
 import {honoursPath} from '../calibration.ts'
 import {
+  buildEmptyCalibrationPage,
   loadCalibrationContext,
-  noRoundPage,
   requireCalibrationRound,
   requireEditableCalibrationRound,
 } from '../round-selection.ts'
-import {buildIncreasePercentRows, honoursFields, publishHonours} from './honours.actions.ts'
+import {buildIncreasePercentRows, honoursFields, publishTopRatedOfficials} from './honours.actions.ts'
 import {honoursPage, honoursPageSize} from './honours.page.ts'
 import {honoursAnnouncementTemplate} from './honours.paper.ts'
 import {
@@ -81,7 +81,7 @@ export function honoursRoutes(router: Routes, deps: Deps): void {
     },
     questions: ({round}, {number, publishedOn}) =>
       listAnnouncementNumberConfirmations(deps.db, round, number, publishedOn),
-    run: (tx, {round}, input, {version}) => publishHonours(tx, deps, round.id, {...input, version}),
+    run: (tx, {round}, input, {version}) => publishTopRatedOfficials(tx, deps, round.id, {...input, version}),
     flash: 'calibration.said.honours',
   })
 }
@@ -92,7 +92,7 @@ async function loadHonours(ctx: Ctx, deps: Deps) {
   if (!canSome(ability, 'read', roundSubject)) throw notFound()
   const reading = await loadCalibrationContext(ctx, deps, 'results')
   const {round, asked: params} = reading
-  if (!round) return {view: 'performance/calibration/none', model: noRoundPage('honours', reading.reader)}
+  if (!round) return {view: 'performance/calibration/none', model: buildEmptyCalibrationPage('honours', reading.reader)}
   const honours = (await findTopRatingsAnnouncement(db, round.id)) ?? null
   const grade = publishedGrades.find((each) => each === params.grade) ?? publishedGrades[0]
   const canEdit = can(ability, 'edit', roundSubject, round)

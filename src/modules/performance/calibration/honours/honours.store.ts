@@ -3,7 +3,7 @@ import {lockRow, type Reader, type Writer, withEvents} from '#core'
 import {readJson} from '#lib'
 import {formatWeight} from '../../decimal.ts'
 import {roundSubject} from '../../round/round.ts'
-import type {AppraisalHonoursTable} from '../tables.ts'
+import type {TopRatingsAnnouncementTable} from '../tables.ts'
 import {publishedGrades} from './honours.ts'
 
 export const topRatingsAnnouncements = withEvents('appraisalHonours', {
@@ -19,10 +19,16 @@ export const topRatingsAnnouncements = withEvents('appraisalHonours', {
   },
 })
 
-export const findTopRatingsAnnouncement = (db: Reader, roundId: string): Promise<AppraisalHonoursTable | undefined> =>
+export const findTopRatingsAnnouncement = (
+  db: Reader,
+  roundId: string,
+): Promise<TopRatingsAnnouncementTable | undefined> =>
   db.selectFrom('appraisalHonours').selectAll().where('roundId', '=', roundId).executeTakeFirst()
 
-export const lockTopRatingsAnnouncement = (db: Writer, roundId: string): Promise<AppraisalHonoursTable | undefined> =>
+export const lockTopRatingsAnnouncement = (
+  db: Writer,
+  roundId: string,
+): Promise<TopRatingsAnnouncementTable | undefined> =>
   lockRow(db, db.selectFrom('appraisalHonours').selectAll().where('roundId', '=', roundId)).executeTakeFirst()
 
 export type TopRatedQuery = {

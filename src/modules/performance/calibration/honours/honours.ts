@@ -3,7 +3,7 @@
 
 import {readJson} from '#lib'
 import {roundPath} from '../../round/round.ts'
-import type {AppraisalHonoursTable} from '../tables.ts'
+import type {TopRatingsAnnouncementTable} from '../tables.ts'
 
 export {publishedGrades} from '../../round/scheme.ts'
 
@@ -12,4 +12,4 @@ export const honoursPrintPath = (roundId: string): string => `${honoursPublicati
 
 export const parseAnnouncedRaisePercents = ({
   percents,
-}: Pick<AppraisalHonoursTable, 'percents'>): {grade: string; percent: number}[] => readJson(percents)
+}: Pick<TopRatingsAnnouncementTable, 'percents'>): {grade: string; percent: number}[] => readJson(percents)

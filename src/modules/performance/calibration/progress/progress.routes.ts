@@ -13,11 +13,11 @@ import {
 } from '../calibration.ts'
 import type {CalibrationRound} from '../calibration-rounds.store.ts'
 import {
+  buildEmptyCalibrationPage,
   type CalibrationContext,
   canSeeAppraisalProgress,
   canSeeRoundScores,
   loadCalibrationContext,
-  noRoundPage,
 } from '../round-selection.ts'
 import {
   type AppraisalStep,
@@ -197,7 +197,8 @@ async function loadProgress(ctx: Ctx, deps: Deps) {
   if (!canSeeAppraisalProgress(ability)) throw notFound()
   const reading = await loadCalibrationContext(ctx, deps, 'progress')
   const {round} = reading
-  if (!round) return {view: 'performance/calibration/none', model: noRoundPage('progress', reading.reader)}
+  if (!round)
+    return {view: 'performance/calibration/none', model: buildEmptyCalibrationPage('progress', reading.reader)}
   const data = {
     round,
     counts: await countAppraisalsByUnitAndStatus(db, ability, round.id),

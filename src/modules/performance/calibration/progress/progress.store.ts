@@ -1,6 +1,6 @@
 // Counts the appraisals of a round that are pending at each step.
 import {type SqlBool, sql} from 'kysely'
-import {type Ability, cached, canOnMatchingRows, type Reader} from '#core'
+import {type Ability, cached, canAccessAllMatchingRows, type Reader} from '#core'
 import type {AppraisalState} from '../../appraisal/tables.ts'
 
 /** The SQL condition that an appraisal has a segment whose indicators are not yet agreed. */
@@ -36,5 +36,5 @@ export async function countAppraisalsByUnitAndStatus(
   roundId: string,
 ): Promise<AppraisalStatusCount[]> {
   const counts = await countAll(db, roundId)
-  return counts.filter(({unitId}) => canOnMatchingRows(ability, 'follow', 'Appraisal', {unitId}))
+  return counts.filter(({unitId}) => canAccessAllMatchingRows(ability, 'follow', 'Appraisal', {unitId}))
 }

@@ -47,7 +47,7 @@ const countShares = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
 )
 
 /** Counts the appraisal segments for which the user has been reminded to finalise indicators or to score. */
-export async function countRemindedAppraisalShares(db: Reader, ability: Ability): Promise<number> {
+export async function countRemindedAppraisalSegments(db: Reader, ability: Ability): Promise<number> {
   const [row] = await countShares(db, {rows: visible(ability, 'assess', 'AppraisalShare', 'appraisalShare')})
   return Number(row?.count ?? 0)
 }

@@ -3,7 +3,7 @@ import {sumCounts} from '#lib'
 import {buildSummaryTask, type ReadTasks} from '#services/tasks'
 import {addDays} from '#thai'
 import {appraisalsPath} from '../../round/round.ts'
-import {countRemindedAppraisalShares, countRemindedAppraisals, hasAppraisalReminderSince} from './reminder.store.ts'
+import {countRemindedAppraisalSegments, countRemindedAppraisals, hasAppraisalReminderSince} from './reminder.store.ts'
 
 /** Reminders older than this no longer show. */
 const retentionDays = 60
@@ -12,7 +12,7 @@ const retentionDays = 60
 export const appraisalReminderTasks: ReadTasks = async ({db, clock}, {ability}) => {
   if (!(await hasAppraisalReminderSince(db, addDays(clock.today(), -retentionDays)))) return []
   const counts = await Promise.all([
-    canSome(ability, 'assess', 'AppraisalShare') ? countRemindedAppraisalShares(db, ability) : 0,
+    canSome(ability, 'assess', 'AppraisalShare') ? countRemindedAppraisalSegments(db, ability) : 0,
     canSome(ability, 'review', 'Appraisal') ? countRemindedAppraisals(db, ability, 'review') : 0,
     canSome(ability, 'acknowledge', 'Appraisal') ? countRemindedAppraisals(db, ability, 'acknowledge') : 0,
   ])

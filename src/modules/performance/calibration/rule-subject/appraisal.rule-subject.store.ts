@@ -1,7 +1,7 @@
-import {type Reader, type RecordBatch, type RecordedEvent, readBatch} from '#core'
+import {type Reader, type RecordBatchSelector, type RecordedEvent, readBatch} from '#core'
 
 /** Loads a batch of appraisals, with the data of their round that compliance rules need. */
-export function loadAppraisalsForRuleCheck(db: Reader, which: RecordBatch) {
+export function loadAppraisalsForRuleCheck(db: Reader, which: RecordBatchSelector) {
   const query = db
     .selectFrom('appraisal')
     .innerJoin('appraisalRound as round', 'round.id', 'appraisal.roundId')

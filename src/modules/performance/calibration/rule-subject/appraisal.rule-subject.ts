@@ -1,5 +1,5 @@
 import {can} from '#core'
-import {type Facts, type RuleSubject, type RuleTerm, readFilteredBatch, type Subject} from '#core/rules'
+import {type Facts, type RuleFunctionDefinition, type RuleSubject, readFilteredBatch, type Subject} from '#core/rules'
 import {readJson} from '#lib'
 import {personnelTypeFact} from '#modules/personnel'
 import {bangkokDay, type Day, fiscalYearEnd, fiscalYearStart, fullName} from '#thai'
@@ -12,7 +12,7 @@ import {
 } from './appraisal.rule-subject.store.ts'
 
 /** The date of a day and month (`MM-DD`) within a fiscal year; undefined if the year has no such day. */
-const dayOfFiscalYear: RuleTerm = {
+const dayOfFiscalYear: RuleFunctionDefinition = {
   gives: 'date',
   params: {year: {from: 'fact', type: 'int'}, monthAndDay: {from: 'parameter', type: 'text'}},
   compute({year, monthAndDay}) {

@@ -9,7 +9,7 @@ import type {Ctx, Routes} from '#web'
 import {loadRequestedAppraisalRound} from '../../round/round.routes.ts'
 import {roundSubject, salaryAnnexPath} from '../../round/round.ts'
 import {findOfficeLabel} from '../calibration.ts'
-import {describeRoundExport} from '../round-sheet.ts'
+import {buildRoundExportMetadata} from '../round-sheet.ts'
 import {listReleasedResultsWithSalary} from './salary-annex.store.ts'
 
 /**
@@ -46,7 +46,7 @@ async function sendAnnex(ctx: Ctx, deps: Deps): Promise<void> {
     null,
   ])
   const sheet = {
-    ...describeRoundExport(round, {title: t('calibration.salaryAnnex.name'), list: 'salary-annex', t}),
+    ...buildRoundExportMetadata(round, {title: t('calibration.salaryAnnex.name'), list: 'salary-annex', t}),
     sheet: t('calibration.salaryAnnex.name'),
     headings,
     widths: [32, 40, 48, 12, 20, 20, 20],

@@ -8,7 +8,7 @@ import {buildSortedOrGroupedExport, type SheetLoader} from '#services/lists'
 import {fullName} from '#thai'
 import {findOfficeLabel, listOfficeUnitIds} from '../calibration.ts'
 import {canSeeRoundScores, selectCalibrationRound} from '../round-selection.ts'
-import {createBatchedRowStream, describeRoundExport} from '../round-sheet.ts'
+import {buildRoundExportMetadata, createBatchedRowStream} from '../round-sheet.ts'
 import {visibleScoresCondition} from '../spread/index.ts'
 import {appraisalScoresListSource} from './scores.source.ts'
 import {type AppraisalScoreRow, listAppraisalScores} from './scores.store.ts'
@@ -50,7 +50,7 @@ export const appraisalScoresSheet: SheetLoader = async (deps, caller, {query, la
     appraisalScoresListSource({round, directory, readRows}, t),
     {query, lang},
     (arranged) => ({
-      ...describeRoundExport(round, {
+      ...buildRoundExportMetadata(round, {
         title: t('calibration.scores.title'),
         list: 'scores',
         t,

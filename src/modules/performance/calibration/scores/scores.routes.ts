@@ -17,7 +17,7 @@ import {
   screeningSubject,
 } from '../calibration.ts'
 import type {CalibrationRound} from '../calibration-rounds.store.ts'
-import {type CalibrationContext, loadScoresContext, noRoundPage} from '../round-selection.ts'
+import {buildEmptyCalibrationPage, type CalibrationContext, loadScoresContext} from '../round-selection.ts'
 import {
   findVisibleScreening,
   listScreeningOpinions,
@@ -133,7 +133,7 @@ async function loadScores(ctx: Ctx, deps: Deps) {
   const {ability, actor} = ctx.state.caller
   const reading = await loadScoresContext(ctx, deps)
   const {round, asked: params, screens} = reading
-  if (!round) return {view: 'performance/calibration/none', model: noRoundPage('scores', reading.reader)}
+  if (!round) return {view: 'performance/calibration/none', model: buildEmptyCalibrationPage('scores', reading.reader)}
   const directory = await unitDirectory(db)
   const after = readCursor(parseQueryParams(ctx).after)
   const {unit, grade} = params

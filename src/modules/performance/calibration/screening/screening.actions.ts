@@ -4,7 +4,7 @@ import {committeesOfKind, listRecentHeldMeetings} from '#modules/committee'
 import {bangkokDay} from '#thai'
 import {correctionReason, field, type Input, type VersionedInput} from '#web'
 import {choice, optionalText} from '#web/fields'
-import {listAppraisalShares} from '../../appraisal/appraisal.store.ts'
+import {listAppraisalSegments} from '../../appraisal/appraisal.store.ts'
 import {isImportedAppraisal} from '../../appraisal/appraisal.ts'
 import {appraisalForms} from '../../appraisal/records.store.ts'
 import {resetAppraisalScores} from '../../appraisal/share.actions.ts'
@@ -192,7 +192,7 @@ export async function withdrawScreeningOpinion(tx: Tx, roundId: string, id: stri
  */
 async function returnToAssessor(tx: Tx, form: AppraisalTable): Promise<EventExtras> {
   if (!screenableAppraisalStates.includes(form.state)) throw conflict('calibration.problem.notScored')
-  const shares = await listAppraisalShares(tx.db, form.id)
+  const shares = await listAppraisalSegments(tx.db, form.id)
   return resetAppraisalScores(
     tx,
     form,

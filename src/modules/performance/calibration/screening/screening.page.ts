@@ -1,7 +1,7 @@
 import {can, type Deps} from '#core'
 import {findCommitteeName} from '#modules/committee'
 import {fullName} from '#thai'
-import type {PageReader} from '#web'
+import type {PageViewerContext} from '#web'
 import {roundSubject} from '../../round/round.ts'
 import {type CalibrationUnitDirectory, findOfficeLabel, screeningSubject} from '../calibration.ts'
 import type {CalibrationRound} from '../calibration-rounds.store.ts'
@@ -21,7 +21,7 @@ type ScreeningPageData = {
 const describeOpinionSubject = (
   row: ScreeningOpinionRow,
   directory: CalibrationUnitDirectory,
-  {t}: PageReader,
+  {t}: PageViewerContext,
 ): string => {
   const {title, firstName, surname} = row
   if (title !== null && firstName !== null && surname !== null) return fullName({title, firstName, surname})
@@ -29,7 +29,10 @@ const describeOpinionSubject = (
 }
 
 /** The committee and its opinions, shown beside the chart of a round. */
-function buildScreeningView({round, screening, committee, opinions, directory}: ScreeningPageData, reader: PageReader) {
+function buildScreeningView(
+  {round, screening, committee, opinions, directory}: ScreeningPageData,
+  reader: PageViewerContext,
+) {
   const {ability, t} = reader
   const canEdit = can(ability, 'edit', roundSubject, round)
   const opines = screening !== null && can(ability, 'opine', screeningSubject, screening)
@@ -67,7 +70,7 @@ export async function loadScreeningView(
   {db}: Pick<Deps, 'db'>,
   round: CalibrationRound,
   directory: CalibrationUnitDirectory,
-  reader: PageReader,
+  reader: PageViewerContext,
   readerOfficialId: string | null,
 ) {
   const screening = (await findVisibleScreening(db, reader.ability, round.id)) ?? null

@@ -8,7 +8,7 @@ import type {SheetLoader} from '#services/lists'
 import {loadOfficialAndUnitNames} from '../../appraisal/appraisal.store.ts'
 import {parseRatingBands} from '../../round/round.ts'
 import {canSeeRoundScores, selectCalibrationRound} from '../round-selection.ts'
-import {describeRoundExport} from '../round-sheet.ts'
+import {buildRoundExportMetadata} from '../round-sheet.ts'
 import {buildScoreGroups} from './spread.page.ts'
 import {countAppraisalScores} from './spread.store.ts'
 
@@ -25,7 +25,12 @@ export const scoreDistributionSheet: SheetLoader = async (deps, caller, {query, 
   const names = await loadOfficialAndUnitNames(db, assessors, [])
   const groups = round ? buildScoreGroups({round, counts, directory, names}, params.by, {t}) : []
   return {
-    ...describeRoundExport(round, {title: t('calibration.spread.title'), list: 'spread', t, more: {by: params.by}}),
+    ...buildRoundExportMetadata(round, {
+      title: t('calibration.spread.title'),
+      list: 'spread',
+      t,
+      more: {by: params.by},
+    }),
     sheet: t('calibration.spread.tab'),
     headings: [
       t(`calibration.spread.who.${params.by}`),

@@ -1,4 +1,4 @@
-import {type PageReader, pageHead, withQuery} from '#web'
+import {type PageViewerContext, pageHead, withQuery} from '#web'
 import {formatDecimal} from '../../decimal.ts'
 import {
   appraisalsPath,
@@ -126,13 +126,16 @@ export function groupScoresByAssessor(
     .sort((a, b) => Math.abs(b.mean - all) - Math.abs(a.mean - all) || (a.who ?? '').localeCompare(b.who ?? ''))
 }
 
-const assessorName = ({who, office}: AssessorRef, names: ReadonlyMap<string, string>, {t}: Pick<PageReader, 't'>) =>
-  who === null ? t(office === null ? 'calibration.spread.nobody' : `role.${office}`) : (names.get(who) ?? '')
+const assessorName = (
+  {who, office}: AssessorRef,
+  names: ReadonlyMap<string, string>,
+  {t}: Pick<PageViewerContext, 't'>,
+) => (who === null ? t(office === null ? 'calibration.spread.nobody' : `role.${office}`) : (names.get(who) ?? ''))
 
 export function buildScoreGroups(
   read: GroupingInput,
   by: CalibrationGrouping,
-  reader: Pick<PageReader, 't'>,
+  reader: Pick<PageViewerContext, 't'>,
   max = Number.POSITIVE_INFINITY,
 ): Group[] {
   const bands = parseRatingBands(read.round)

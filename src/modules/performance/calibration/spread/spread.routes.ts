@@ -6,7 +6,7 @@ import type {Ctx, Routes} from '#web'
 import {loadOfficialAndUnitNames} from '../../appraisal/appraisal.store.ts'
 import {parseRatingBands} from '../../round/round.ts'
 import {exportScoreDistributionJob, scoreDistributionPath} from '../calibration.ts'
-import {loadScoresContext, noRoundPage} from '../round-selection.ts'
+import {buildEmptyCalibrationPage, loadScoresContext} from '../round-selection.ts'
 import {loadScreeningView} from '../screening/index.ts'
 import {groupScoresByAssessor, maxAssessorsShown, scoreDistributionPage} from './spread.page.ts'
 import {countAppraisalScores, countRoundAppraisals} from './spread.store.ts'
@@ -36,7 +36,7 @@ async function loadSpread(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller
   const reading = await loadScoresContext(ctx, deps)
   const {round, asked: params, screens} = reading
-  if (!round) return {view: 'performance/calibration/none', model: noRoundPage('spread', reading.reader)}
+  if (!round) return {view: 'performance/calibration/none', model: buildEmptyCalibrationPage('spread', reading.reader)}
   const of = {roundId: round.id, all: screens}
   const counts = await countAppraisalScores(db, ability, {...of, by: params.by})
   const shown =

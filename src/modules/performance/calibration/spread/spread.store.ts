@@ -1,6 +1,6 @@
 // Counts the scores of a round in the database, for the charts.
 import {type Expression, type SqlBool, sql} from 'kysely'
-import {type Ability, cached, canOnMatchingRows, type Reader, visible} from '#core'
+import {type Ability, cached, canAccessAllMatchingRows, type Reader, visible} from '#core'
 import {histogramColumnWidth, type ScoreCount} from './spread.ts'
 
 /**
@@ -48,7 +48,9 @@ export async function countAppraisalScores(
   {roundId, by, all}: {roundId: string; by: 'unit' | 'assessor'; all: boolean},
 ): Promise<ScoreCount[]> {
   const counts = await cells[by](db, roundId)
-  return all ? counts : counts.filter(({unitId}) => canOnMatchingRows(ability, 'calibrate', 'Appraisal', {unitId}))
+  return all
+    ? counts
+    : counts.filter(({unitId}) => canAccessAllMatchingRows(ability, 'calibrate', 'Appraisal', {unitId}))
 }
 
 const formsByUnit = cached(async (db: Reader, roundId: string) => {
@@ -69,7 +71,8 @@ export async function countRoundAppraisals(
 ): Promise<number> {
   const counts = await formsByUnit(db, roundId)
   return counts.reduce(
-    (sum, {unitId, count}) => sum + (all || canOnMatchingRows(ability, 'calibrate', 'Appraisal', {unitId}) ? count : 0),
+    (sum, {unitId, count}) =>
+      sum + (all || canAccessAllMatchingRows(ability, 'calibrate', 'Appraisal', {unitId}) ? count : 0),
     0,
   )
 }

@@ -7,7 +7,7 @@ import type {SheetLoader} from '#services/lists'
 import {fullName} from '#thai'
 import {findOfficeLabel, listOfficeUnitIds} from '../calibration.ts'
 import {canSeeAppraisalProgress, selectCalibrationRound} from '../round-selection.ts'
-import {createBatchedRowStream, describeRoundExport} from '../round-sheet.ts'
+import {buildRoundExportMetadata, createBatchedRowStream} from '../round-sheet.ts'
 import {getAppraisalStepDueDate} from '../step.ts'
 import {listAppraisalsPendingAtStep, type PendingAppraisalRow} from './waiting.store.ts'
 import {formatNextActorName} from './waiting.ts'
@@ -28,7 +28,7 @@ export const pendingAppraisalsSheet: SheetLoader = async (deps, caller, {query, 
     listAppraisalsPendingAtStep(db, ability, {roundId: round?.id ?? '', step, units, after: last?.id ?? null, limit}),
   )
   return {
-    ...describeRoundExport(round, {title, list: 'waiting', t, more: {step}}),
+    ...buildRoundExportMetadata(round, {title, list: 'waiting', t, more: {step}}),
     sheet: t('calibration.waiting.title'),
     headings: columns.map((name) => t(`calibration.column.${name}`)),
     widths: [32, 36, 48, 36, 16],

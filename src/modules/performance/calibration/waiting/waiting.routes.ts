@@ -6,7 +6,7 @@ import {exportRoutes} from '#services/exports'
 import {listRoutes} from '#services/lists'
 import {fullName} from '#thai'
 import {type Ctx, field, formGroup, type Routes, withQuery} from '#web'
-import {requiredTickedIds} from '#web/fields'
+import {requiredCheckboxIdsSchema} from '#web/fields'
 import {recordAcknowledgementOnPaper, recordReviewOnPaper} from '../../appraisal/appraisal.actions.ts'
 import {appraisalSubject, parseAppraisalVersions} from '../../appraisal/appraisal.ts'
 import {appraisalsCrumb} from '../../round/round.ts'
@@ -16,7 +16,7 @@ import {
   listOfficeUnitIds,
   pendingAppraisalsPath,
 } from '../calibration.ts'
-import {canSeeAppraisalProgress, loadCalibrationContext, noRoundPage} from '../round-selection.ts'
+import {buildEmptyCalibrationPage, canSeeAppraisalProgress, loadCalibrationContext} from '../round-selection.ts'
 import {findReadableAppraisalIds} from '../scores/index.ts'
 import {paperSignaturePermissions, type SignedAppraisalStep} from '../step.ts'
 import {pendingAppraisalsPage, pendingAppraisalsPageSize} from './waiting.page.ts'
@@ -53,7 +53,7 @@ async function loadWaiting(ctx: Ctx, deps: Deps) {
   if (!canSeeAppraisalProgress(ability)) throw notFound()
   const reading = await loadCalibrationContext(ctx, deps, 'progress')
   const {round, asked: params} = reading
-  if (!round) return {view: 'performance/calibration/none', model: noRoundPage('waiting', reading.reader)}
+  if (!round) return {view: 'performance/calibration/none', model: buildEmptyCalibrationPage('waiting', reading.reader)}
   const directory = await unitDirectory(db)
   const {unit, step, after} = params
   const units = unit === null ? null : listOfficeUnitIds(directory, unit)
@@ -86,7 +86,7 @@ export function bulkPaperSignatureRoutes(router: Routes, deps: Deps): void {
   formGroup(router, deps, {messages: 'appraisal', keyOf: () => 'calibration.signed'})('signed', {
     path: bulkPaperSignaturesPath,
     load: (ctx) => loadBulkSignatureContext(ctx, deps),
-    fields: {on: field.actDay(), forms: field.custom({kind: 'checkboxes'}, requiredTickedIds())},
+    fields: {on: field.actDay(), forms: field.custom({kind: 'checkboxes'}, requiredCheckboxIdsSchema())},
     widgets: async ({step, rows}) => ({
       on: step === 'review' ? {label: 'appraisal.field.signedOn'} : {},
       forms: {label: `calibration.signed.${step}.forms`, options: (await rows()).map(optionOf)},
@@ -103,7 +103,7 @@ export function bulkPaperSignatureRoutes(router: Routes, deps: Deps): void {
       }
     },
     view: ({roundId}) => (roundId ? 'form' : 'performance/calibration/none'),
-    model: ({roundId, reader}, {page}) => (roundId ? page() : noRoundPage('waiting', reader)),
+    model: ({roundId, reader}, {page}) => (roundId ? page() : buildEmptyCalibrationPage('waiting', reader)),
     async run(tx, {step}, {on, forms}) {
       const seen = parseAppraisalVersions(forms.join())
       for (const {id, version} of seen)

@@ -4,12 +4,12 @@
 import {type Ability, can, type Translate, translator} from '#core'
 import {formatBaht, formatDay, fullName, isDay, type Lang} from '#thai'
 import {
+  buildConfirmationQuestionsNotice,
   callout,
   type FormModel,
   type FormState,
   type FormValues,
   pageHead,
-  questionsNotice,
   type ShownForm,
   withQuery,
 } from '#web'
@@ -69,7 +69,7 @@ export function officialCorrectionPage(
   const name = fullName(row)
   const path = officialPath(row.id)
   // A confirmation question already appears in the form's summary, so it is not also shown as a conflict or refusal.
-  const isQuestion = questionsNotice(formState, t) !== null
+  const isQuestion = buildConfirmationQuestionsNotice(formState, t) !== null
   const isConflict = formState.refused !== null && formState.values !== null && !isQuestion
   return {
     ...pageHead(title, {label: t('official.many'), href: officialsPath}, {label: name, href: path}),

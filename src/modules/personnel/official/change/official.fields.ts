@@ -2,12 +2,12 @@
 import {z} from 'zod'
 import type {Translate} from '#core'
 import {personTitles} from '#thai'
-import {buildTranslatedOptions, type Fields, field, plainOptions} from '#web'
+import {buildTranslatedOptions, type Fields, field, toUntranslatedOptions} from '#web'
 import {isLevelOfPositionType, positionLevels, positionTypes} from '../../position/position-level.ts'
 import {civilServant, personnelTypes} from '../official.ts'
 import {officialStatuses} from '../official-status.ts'
 import {sexes} from '../sex.ts'
-import {unusualConfirmationFields} from '../unusual.ts'
+import {unusualValueConfirmationFields} from '../unusual.ts'
 import {datedEditTypes} from './step.ts'
 
 /**
@@ -25,11 +25,11 @@ const rawField = (kind: field.Widget['kind'], extras: Partial<field.Widget> = {}
 
 export const personalDetailFields = {
   nationalId: rawField('text', {width: 'medium', max: 40, autocomplete: 'off', help: true}),
-  title: rawField('select', {options: plainOptions(personTitles), width: 'medium'}),
+  title: rawField('select', {options: toUntranslatedOptions(personTitles), width: 'medium'}),
   firstName: rawField('text', {max: 255, autocomplete: 'off'}),
   surname: rawField('text', {max: 255, autocomplete: 'off'}),
   sex: rawField('radios', {
-    options: (t) => [{value: '', label: t('official.sex.byTitle')}, ...plainOptions(sexes)],
+    options: (t) => [{value: '', label: t('official.sex.byTitle')}, ...toUntranslatedOptions(sexes)],
     optional: true,
     help: true,
   }),
@@ -51,17 +51,17 @@ const levels = positionLevels.map((level) => ({
 const ifCivilServant = {field: 'personnelType', is: [civilServant]}
 
 const post = {
-  personnelType: rawField('radios', {options: plainOptions(personnelTypes)}),
+  personnelType: rawField('radios', {options: toUntranslatedOptions(personnelTypes)}),
   positionTitle: rawField('text', {max: 255, help: true}),
   positionNumber: rawField('text', {max: 255, width: 'medium', help: true}),
-  positionType: rawField('radios', {options: plainOptions(positionTypes), shownIf: ifCivilServant}),
+  positionType: rawField('radios', {options: toUntranslatedOptions(positionTypes), shownIf: ifCivilServant}),
   positionLevel: rawField('select', {options: levels, width: 'medium', help: true, shownIf: ifCivilServant}),
   unitId: rawField('select', {help: true}),
   positionSince: rawField('date', {optional: true}),
 }
 
 const salary = rawField('money', {optional: true})
-const status = rawField('radios', {options: plainOptions(officialStatuses), help: true})
+const status = rawField('radios', {options: toUntranslatedOptions(officialStatuses), help: true})
 
 const probation = {
   onProbationSince: rawField('date', {optional: true, help: true, shownIf: ifCivilServant}),
@@ -118,7 +118,7 @@ export const newOfficialSections: OfficialFormSection[] = [
   {name: 'payAndStatus', fields: {salary, status}},
   {name: 'contact', fields: officialContactFields},
   {name: 'probation', fields: probation, folded: true},
-  {name: 'unusual', fields: unusualConfirmationFields},
+  {name: 'unusual', fields: unusualValueConfirmationFields},
 ]
 
 /** The national id is not shown and can only be replaced. */
@@ -140,7 +140,7 @@ export const officialCorrectionSections: OfficialFormSection[] = [
   {name: 'probation', fields: probation, folded: true},
   {name: 'absence', fields: absence, folded: true},
   {name: 'reason', fields: {reason: rawField('textarea', {max: 2000, rows: 3, help: true}), orderNumber}},
-  {name: 'unusual', fields: unusualConfirmationFields},
+  {name: 'unusual', fields: unusualValueConfirmationFields},
 ]
 
 const namesOf = (...groups: Fields[]): string[] => groups.flatMap((fields) => Object.keys(fields))

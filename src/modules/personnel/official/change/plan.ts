@@ -2,8 +2,8 @@
 
 import type {Problem} from '#lib'
 import {type Day, isSameNormalisedText, normaliseIdentifierNumber} from '#thai'
-import {datedKinds, diffOfficialFields, fieldsByDatedKind} from '../official-correction.ts'
-import type {DatedKind, DatedRows} from '../official-file.store.ts'
+import {diffOfficialFields, fieldsByDatedKind, officialHistoryKinds} from '../official-correction.ts'
+import type {OfficialHistoryKind, OfficialHistoryRows} from '../official-file.store.ts'
 import {
   deriveOfficialColumns,
   type OfficialRow,
@@ -14,9 +14,14 @@ import {
 } from '../official-row.ts'
 import {resolveOfficialStatus, toStoredOfficialStatus} from '../official-status.ts'
 import type {ParsedOfficialForm} from './form.ts'
-import {type DatedChangeInput, type datedChangeSchema, type PlannedDatedRow, planDatedRow} from './step.ts'
+import {
+  type DatedChangeInput,
+  type datedChangeSchema,
+  type PlannedOfficialHistoryRow,
+  planOfficialHistoryRow,
+} from './step.ts'
 
-type ChangesByKind = Record<DatedKind, DatedChangeInput>
+type ChangesByKind = Record<OfficialHistoryKind, DatedChangeInput>
 
 export const groupDatedChangeInputs = (params: ReturnType<typeof datedChangeSchema.parse>): ChangesByKind => ({
   posting: {manner: params.postingManner, since: params.postingSince},
@@ -31,14 +36,14 @@ export type OfficialCorrectionPlan = {
    */
   row: OfficialRow
   /** The posting, salary and status rows to add, each with the official's values from its start date. */
-  steps: {kind: DatedKind; step: PlannedDatedRow; values: OfficialValues}[]
+  steps: {kind: OfficialHistoryKind; step: PlannedOfficialHistoryRow; values: OfficialValues}[]
   before: Record<string, unknown>
   after: Record<string, unknown>
 }
 
 type CorrectionInput = {
   row: OfficialRow
-  rows: DatedRows
+  rows: OfficialHistoryRows
   values: ParsedOfficialForm
   asked: ChangesByKind
   today: Day
@@ -56,12 +61,12 @@ export function planOfficialCorrection(
   const steps: OfficialCorrectionPlan['steps'] = []
   const linked = syncPositionDates({...sent, values: withPostAsStored(sent)})
   const {row, rows, today, asked: params, values: newValues} = linked
-  for (const kind of datedKinds) {
+  for (const kind of officialHistoryKinds) {
     const holding = rows[kind].filter(({supersededAt}) => supersededAt === null)
     const isChanged = fieldsByDatedKind[kind].some((field) => newValues[field] !== readOfficialField(row, field))
     const enteredOn = unread.has('enteredOn') ? row.enteredOn : newValues.enteredOn
     if (fieldsByDatedKind[kind].some((field) => unread.has(field))) continue
-    const plan = planDatedRow({kind, rows: holding, asked: params[kind], isChanged, today, enteredOn})
+    const plan = planOfficialHistoryRow({kind, rows: holding, asked: params[kind], isChanged, today, enteredOn})
     if ('problem' in plan) problems.push(plan.problem)
     else if (plan.step) steps.push({kind, step: plan.step, values: newValues})
   }
@@ -94,7 +99,7 @@ function syncPositionDates(sent: CorrectionInput): CorrectionInput {
  * Builds the official's current row after an edit. `later` names the parts (posting, salary or status) that keep their
  * current values, because the edit starts in the future or is older than another recorded change.
  */
-function buildCurrentRow(row: OfficialRow, newValues: ParsedOfficialForm, later: DatedKind[]): OfficialRow {
+function buildCurrentRow(row: OfficialRow, newValues: ParsedOfficialForm, later: OfficialHistoryKind[]): OfficialRow {
   const unchanged = later.flatMap((kind) => fieldsByDatedKind[kind].map((field) => [field, row[field]]))
   const {nationalId: _, ...values} = newValues
   const status = toStoredOfficialStatus(later.includes('status') ? resolveOfficialStatus(row) : values.status)

@@ -3,8 +3,8 @@ import {z} from 'zod'
 import type {Message, Problem} from '#lib'
 import {addYears, type Day, endOfTime} from '#thai'
 import {optionalChoice, optionalThaiDate} from '#web/fields'
-import type {OfficialDatedRow} from '../../tables.ts'
-import type {DatedKind} from '../official-file.store.ts'
+import type {OfficialHistoryRow} from '../../tables.ts'
+import type {OfficialHistoryKind} from '../official-file.store.ts'
 
 /**
  * The two types of edit: a change applies from a given date, while a correction replaces a value that was never true.
@@ -28,12 +28,17 @@ export const datedChangeSchema = z.object({
 })
 
 /** A dated row to write. `validFrom` is null if the first day is not known; `supersedes` are the rows it replaces. */
-export type PlannedDatedRow = {validFrom: Day | null; pending: 0 | 1; supersedes: string[]; isOvertaken?: true}
+export type PlannedOfficialHistoryRow = {
+  validFrom: Day | null
+  pending: 0 | 1
+  supersedes: string[]
+  isOvertaken?: true
+}
 
 type StepContext = {
-  kind: DatedKind
+  kind: OfficialHistoryKind
   /** The valid rows, latest first, including those that begin in the future. */
-  rows: readonly OfficialDatedRow[]
+  rows: readonly OfficialHistoryRow[]
   asked: DatedChangeInput
   isChanged: boolean
   today: Day
@@ -47,7 +52,9 @@ const maxYearsAhead = 1
  * Plans the dated row to write for a posting, salary or status; `step` is null if none is needed. A `problem` refers to
  * the form's field for the edit type or the start date.
  */
-export function planDatedRow(context: StepContext): {step: PlannedDatedRow | null} | {problem: Problem} {
+export function planOfficialHistoryRow(
+  context: StepContext,
+): {step: PlannedOfficialHistoryRow | null} | {problem: Problem} {
   const {asked: params, isChanged, rows} = context
   const current = rows.find(({pending}) => pending === 0)
   if (!current) throw new Error('an official without a row that holds')
@@ -60,7 +67,7 @@ export function planDatedRow(context: StepContext): {step: PlannedDatedRow | nul
 }
 
 /** Plans an edit in which no value changed, so that only the start date can be corrected. */
-function planUnchanged(context: StepContext, current: OfficialDatedRow) {
+function planUnchanged(context: StepContext, current: OfficialHistoryRow) {
   const {since, manner} = context.asked
   if (since === null || since === current.validFrom) return {step: null}
   if (manner === 'correction') return planCorrection(context, current)
@@ -71,7 +78,7 @@ function planUnchanged(context: StepContext, current: OfficialDatedRow) {
  * Plans a change from a given date. Postings and statuses build on the previous row and must be recorded in date order.
  * A salary is an absolute amount, so it may be inserted before the current row.
  */
-function planChange(context: StepContext, current: OfficialDatedRow) {
+function planChange(context: StepContext, current: OfficialHistoryRow) {
   const {asked: params, today, rows, enteredOn} = context
   const {since} = params
   if (since === null) return fieldProblem(context, 'Since', 'official.file.sinceMissing')
@@ -88,7 +95,7 @@ function planChange(context: StepContext, current: OfficialDatedRow) {
       pending: since > today ? 1 : 0,
       supersedes,
       ...(isOvertaken && {isOvertaken}),
-    } satisfies PlannedDatedRow,
+    } satisfies PlannedOfficialHistoryRow,
   }
 }
 
@@ -96,7 +103,7 @@ function planChange(context: StepContext, current: OfficialDatedRow) {
  * Plans a correction that replaces the current row. Its start date may be corrected too, provided that the rows stay in
  * date order.
  */
-function planCorrection(context: StepContext, current: OfficialDatedRow) {
+function planCorrection(context: StepContext, current: OfficialHistoryRow) {
   const {asked: params, rows, today, enteredOn} = context
   const moved = params.since === current.validFrom ? null : params.since
   const earlier = rows.find((row) => row.pending === 0 && row !== current)?.validFrom ?? null
@@ -105,7 +112,13 @@ function planCorrection(context: StepContext, current: OfficialDatedRow) {
     return fieldProblem(context, 'Since', 'official.file.sinceBeforeEntry', {day: enteredOn})
   if (moved !== null && earlier !== null && moved <= earlier)
     return fieldProblem(context, 'Since', 'official.file.sinceBeforeEarlier', {day: earlier})
-  return {step: {validFrom: moved ?? current.validFrom, pending: 0, supersedes: [current.id]} satisfies PlannedDatedRow}
+  return {
+    step: {
+      validFrom: moved ?? current.validFrom,
+      pending: 0,
+      supersedes: [current.id],
+    } satisfies PlannedOfficialHistoryRow,
+  }
 }
 
 const fieldProblem = ({kind}: StepContext, part: 'Manner' | 'Since', key: string, values?: Message['values']) => ({

@@ -1,7 +1,7 @@
 // An official is linked to a position by its number and title. Correcting the title in the personnel file can therefore
 // break the link and leave the position vacant.
 import {type Reader, rowById, type Translate} from '#core'
-import type {Consequence} from '#web'
+import type {LabelledDerivedValue} from '#web'
 import type {OfficialRow} from '../official-row.ts'
 
 /**
@@ -12,7 +12,7 @@ export async function describePositionVacancyEffect(
   db: Reader,
   before: OfficialRow,
   t: Translate,
-): Promise<Consequence[]> {
+): Promise<LabelledDerivedValue[]> {
   const {id, positionId, positionNumber: number} = before
   const now = positionId === null ? undefined : await rowById(db, 'official', id)
   if (!now || number === null) return []

@@ -5,11 +5,11 @@ import type {Translate} from '#core'
 import {type Day, formatBaht, formatDay, formatInstant, type Lang} from '#thai'
 import {confirmButton, type Fact, fact} from '#web'
 import {probationEvaluationPath} from '../../probation/probation.ts'
-import type {OfficialDatedRow} from '../../tables.ts'
+import type {OfficialHistoryRow} from '../../tables.ts'
 import {type UnitDirectory, unitLabelOnDate} from '../../unit/unit-directory.ts'
 import {formatPositionName, officialPath} from '../official.ts'
 import {isDepartureStatusRow, listWithdrawableDatedRows} from '../official-correction.ts'
-import type {DatedKind, DatedRows, StatusRow} from '../official-file.store.ts'
+import type {OfficialHistoryKind, OfficialHistoryRows, StatusRow} from '../official-file.store.ts'
 import type {OfficialRow} from '../official-row.ts'
 import {resolveOfficialStatus} from '../official-status.ts'
 import {
@@ -30,7 +30,7 @@ type DatedContext = {t: Translate; lang: Lang; may(field: string): boolean; keep
  */
 export function buildOfficialHistoryTables({row, rows, directory}: OfficialSummary, locale: DatedContext) {
   const {t, may} = locale
-  const kinds: DatedKind[] = ['posting', ...(may('salary') ? ['salary' as const] : []), 'status']
+  const kinds: OfficialHistoryKind[] = ['posting', ...(may('salary') ? ['salary' as const] : []), 'status']
   return kinds
     .filter((kind) => hasHistory(rows[kind]))
     .map((kind) => ({
@@ -43,12 +43,12 @@ export function buildOfficialHistoryTables({row, rows, directory}: OfficialSumma
 }
 
 /** Whether the rows need a history table. A single row without a start date adds nothing to the rest of the page. */
-const hasHistory = (rows: readonly OfficialDatedRow[]): boolean => rows.length > 1 || rows[0]?.validFrom != null
+const hasHistory = (rows: readonly OfficialHistoryRow[]): boolean => rows.length > 1 || rows[0]?.validFrom != null
 
 function tableRows(
   officialId: string,
-  kind: DatedKind,
-  all: DatedRows,
+  kind: OfficialHistoryKind,
+  all: OfficialHistoryRows,
   directory: UnitDirectory,
   locale: DatedContext,
 ) {
@@ -73,11 +73,11 @@ function tableRows(
   }))
 }
 
-const isForthcoming = ({pending, supersededAt}: OfficialDatedRow): boolean => pending === 1 && supersededAt === null
+const isForthcoming = ({pending, supersededAt}: OfficialHistoryRow): boolean => pending === 1 && supersededAt === null
 
 export function describeDatedRow(
-  kind: DatedKind,
-  row: DatedRows[DatedKind][number],
+  kind: OfficialHistoryKind,
+  row: OfficialHistoryRows[OfficialHistoryKind][number],
   directory: UnitDirectory,
   {t}: Pick<DatedContext, 't'>,
 ) {
@@ -96,13 +96,13 @@ export function describeDatedRow(
   }
 }
 
-function stateOf(row: OfficialDatedRow, isCurrent: boolean, {t}: DatedContext) {
+function stateOf(row: OfficialHistoryRow, isCurrent: boolean, {t}: DatedContext) {
   if (row.supersededAt !== null) return {label: t('official.dated.superseded'), tone: 'neutral'}
   if (row.pending === 1) return {label: t('official.dated.forthcoming'), tone: 'info'}
   return isCurrent ? {label: t('official.dated.current'), tone: 'good'} : null
 }
 
-function withdrawalOf(officialId: string, {id, validFrom, recordedAt}: OfficialDatedRow, {t, lang}: DatedContext) {
+function withdrawalOf(officialId: string, {id, validFrom, recordedAt}: OfficialHistoryRow, {t, lang}: DatedContext) {
   const day = validFrom === null ? '' : formatDay(validFrom, lang, 'long')
   return confirmButton(
     {

@@ -4,7 +4,7 @@ import {callout, confirmButton, type Fact, type FormState, fact, type Panel, pag
 import {buildFileLifecycleMenu} from '../../duplicate/file-links.ts'
 import {canEditEntryKind, canReadEntryKind} from '../../entry/entry.actions.ts'
 import {buildFileEntryCards, buildFileEntryMenu} from '../../entry/entry.page.ts'
-import {listEntriesAsOf, type RegisterMoment} from '../../entry/entry.ts'
+import {type AsOfAndKnownDates, listEntriesAsOf} from '../../entry/entry.ts'
 import type {EntryKind} from '../../entry/entry-kind.ts'
 import {handoverPath} from '../../handover/handover.ts'
 import {officialLeavePath} from '../../leave/leave.ts'
@@ -12,8 +12,13 @@ import {salaryCeiling} from '../../position/position-level.ts'
 import {canPrintMoveOutRecord, canPrintPersonnelRecord, isActiveMoveOut} from '../../record/official-record.ts'
 import {unitsPath} from '../../unit/unit.ts'
 import {unitLabelOnDate} from '../../unit/unit-directory.ts'
-import {buildPastOfficial, filterDatedRowsAsOf, type PastOfficial, pastOfficialFields} from '../moment/moment.file.ts'
-import {buildAsOfControls, type MomentParams, momentToQueryParams} from '../moment/moment.page.ts'
+import {
+  buildOfficialRecordAsOf,
+  fieldsKnownForPastDates,
+  filterOfficialHistoryAsOf,
+  type OfficialRecordAsOf,
+} from '../moment/moment.file.ts'
+import {buildAsOfControls, momentToQueryParams, type PointInTimeQueryParams} from '../moment/moment.page.ts'
 import {formatPositionLevel, formatPositionName, officialPath, officialsPath} from '../official.ts'
 import {loggedOfficialFields} from '../official-correction.ts'
 import type {StatusRow} from '../official-file.store.ts'
@@ -72,7 +77,7 @@ export type PersonnelFileExtras = {revealed?: string; upload?: FormState}
 export function officialPage(
   file: OfficialFile,
   reader: PersonnelFileViewer,
-  params: MomentParams,
+  params: PointInTimeQueryParams,
   shown: PersonnelFileExtras = {},
 ) {
   const page = {...buildSharedParts(file, file, null, reader, params), ...buildCurrentParts(file, reader, shown)}
@@ -96,12 +101,12 @@ export function officialPage(
 /** Builds the read-only page of a personnel file as of a past date, with only the values known for that date. */
 export function pastOfficialPage(
   file: OfficialSummary,
-  moment: RegisterMoment,
+  moment: AsOfAndKnownDates,
   reader: PersonnelFileViewer,
-  params: MomentParams,
+  params: PointInTimeQueryParams,
 ) {
-  const then = buildPastOfficial(file, moment, reader.today)
-  const at = {...file, row: then, rows: filterDatedRowsAsOf(file.rows, moment)}
+  const then = buildOfficialRecordAsOf(file, moment, reader.today)
+  const at = {...file, row: then, rows: filterOfficialHistoryAsOf(file.rows, moment)}
   const page = {
     ...buildSharedParts(file, at, moment, reader, params),
     ...buildPastParts(then, at.rows.status, file.may, reader.lang),
@@ -116,9 +121,9 @@ export function pastOfficialPage(
 function buildSharedParts(
   file: OfficialSummary,
   at: OfficialSummary,
-  then: RegisterMoment | null,
+  then: AsOfAndKnownDates | null,
   {caller, lang, today}: PersonnelFileViewer,
-  params: MomentParams,
+  params: PointInTimeQueryParams,
 ) {
   const t = translator(lang)
   const {row, may} = at
@@ -194,7 +199,7 @@ function buildCurrentParts(
   }
 }
 
-function buildPastParts(then: PastOfficial, statuses: readonly StatusRow[], may: CanReadField, lang: Lang) {
+function buildPastParts(then: OfficialRecordAsOf, statuses: readonly StatusRow[], may: CanReadField, lang: Lang) {
   const t = translator(lang)
   const notice = then.known === 'yes' ? [] : [t(`entry.moment.${then.known}`)]
   return {
@@ -228,14 +233,14 @@ function valuesOfToday({row, maskedId}: OfficialFile, may: CanReadField): Record
   return {...Object.fromEntries(readable), ...(may('nationalId') ? {nationalId: maskedId} : {}), version: row.version}
 }
 
-function readablePastValues(then: PastOfficial, may: CanReadField): Record<string, unknown> {
+function readablePastValues(then: OfficialRecordAsOf, may: CanReadField): Record<string, unknown> {
   const values: Record<string, unknown> = {}
   for (const field of pastFields)
     if (may(field)) values[field] = then[field] === '' ? null : readOfficialField(then, field)
   return values
 }
 
-const pastFields = loggedOfficialFields.filter((field) => pastOfficialFields.has(field))
+const pastFields = loggedOfficialFields.filter((field) => fieldsKnownForPastDates.has(field))
 
 function statusBadge(status: string) {
   if (status === atWorkStatus) return {label: status, tone: 'good'}

@@ -10,9 +10,9 @@ import {
   formGroup,
   idParam,
   parseQueryParams,
-  plainOptions,
   type Routes,
   show,
+  toUntranslatedOptions,
   translatorFor,
 } from '#web'
 import {choice} from '#web/fields'
@@ -39,10 +39,10 @@ import {
 } from '../change/index.ts'
 import {withdrawDatedRow} from '../dated-withdrawal.actions.ts'
 import {withdrawForthcomingChange} from '../forthcoming/index.ts'
-import {parseMomentParams} from '../moment/moment.page.ts'
+import {parseAsOfDateParams} from '../moment/moment.page.ts'
 import {assertCanCorrectOfficial, correctOfficial, createOfficial, revealNationalId} from '../official.actions.ts'
 import {civilServant, officialPath, officialsPath} from '../official.ts'
-import {datedKinds, listWithdrawableDatedRows} from '../official-correction.ts'
+import {listWithdrawableDatedRows, officialHistoryKinds} from '../official-correction.ts'
 import {findVisibleOfficial, loadOfficialDatedRows} from '../official-file.store.ts'
 import type {OfficialRow} from '../official-row.ts'
 import {atWorkStatus, departureStatuses} from '../official-status.ts'
@@ -181,7 +181,7 @@ export function officialFileRoutes(router: Routes, deps: Deps): void {
       const rows = await loadOfficialDatedRows(db, id)
       const row = (await officialsByIds(db, [id])).get(id)
       const offices = row ? (await loadOverseers(db, deps.clock.today())).now(row).map(({key}) => t(key)) : []
-      const changes = datedKinds.map((kind) => ({
+      const changes = officialHistoryKinds.map((kind) => ({
         label: t(`official.dated.${kind}`),
         value:
           listWithdrawableDatedRows(rows[kind])
@@ -197,7 +197,10 @@ export function officialFileRoutes(router: Routes, deps: Deps): void {
     path: `${officialRoutePath}/changes/:row/reclassification`,
     load: (ctx: Ctx) => officialToCorrect(ctx, deps),
     fields: {
-      status: field.custom({kind: 'radios', options: plainOptions(departureStatuses)}, choice(departureStatuses)),
+      status: field.custom(
+        {kind: 'radios', options: toUntranslatedOptions(departureStatuses)},
+        choice(departureStatuses),
+      ),
       reason: correctionReason,
     },
     page: (row) => ({above: [{label: fullName(row), href: officialPath(row.id)}]}),
@@ -239,7 +242,7 @@ const showFile = async (ctx: Ctx, deps: Deps, row: OfficialRow, shown: Personnel
 async function filePage(ctx: Ctx, deps: Deps, row: OfficialRow, shown: PersonnelFileExtras) {
   const {caller, lang} = ctx.state
   const reader = {caller, lang, today: deps.clock.today()}
-  const params = parseMomentParams(parseQueryParams(ctx), reader.today)
+  const params = parseAsOfDateParams(parseQueryParams(ctx), reader.today)
   const {moment} = params
   const pageOf = async () =>
     moment

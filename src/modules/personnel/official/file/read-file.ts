@@ -9,21 +9,21 @@ import {fileDocumentsPermissionField} from '../../abilities.ts'
 import {certificatesPanel, listVisibleCertificatesOfOfficial} from '../../certificate/certificate.page.ts'
 import type {CertificateRow} from '../../certificate/certificate.store.ts'
 import {listFormerFiles} from '../../duplicate/file-links.ts'
-import type {FormerFileTable} from '../../duplicate/former-file.ts'
+import type {MergedOrVoidedFileTable} from '../../duplicate/former-file.ts'
 import {formatHighestEducation} from '../../entry/education.ts'
 import {listOfficialEntries} from '../../entry/entry.store.ts'
 import {listEntriesAsOf, type PersonnelEntry} from '../../entry/entry.ts'
 import {entryKinds} from '../../entry/entry-kind.ts'
-import {actingPanel} from '../../order/acting/acting.panel.ts'
+import {buildActingAppointmentsPanel} from '../../order/acting/acting.panel.ts'
 import {listPersonnelFileOrders, ordersPanel, type PersonnelFileOrder} from '../../order/list/list.official.ts'
 import {ownCorrectionRequestsPanel} from '../../owner/owner.page.ts'
 import {officialPositionPanel} from '../../position/position.page.ts'
 import {isPositionNumberShared} from '../../position/shared-post.store.ts'
 import {type UnitDirectory, unitDirectory} from '../../unit/unit-directory.ts'
 import {lostRolesPanel} from '../forthcoming/index.ts'
-import {type DatedRows, loadPersonnelFileRows} from '../official-file.store.ts'
+import {loadPersonnelFileRows, type OfficialHistoryRows} from '../official-file.store.ts'
 import {type OfficialRow, tryDecryptNationalId} from '../official-row.ts'
-import {readStudyingOfficials} from '../study-leave.store.ts'
+import {loadOfficialsOnStudyLeave} from '../study-leave.store.ts'
 import {isPhoto, officialDocumentSubject} from './documents.ts'
 
 /** The parts of a personnel file that have a history. The view as of a past date shows only these. */
@@ -31,7 +31,7 @@ export type OfficialSummary = {
   row: OfficialRow
   /** Whether the reader may see a field of this official. */
   may(field: string): boolean
-  rows: DatedRows
+  rows: OfficialHistoryRows
   /** The file entries that the user may see, except restricted (`narrow`) types such as family. */
   entries: PersonnelEntry[]
   /** The orders about the official that the user may see. */
@@ -39,7 +39,7 @@ export type OfficialSummary = {
   /** The certificates issued to the official, if the user may read them. */
   certificates: CertificateRow[]
   /** The files that were merged into this one, if the reader may read them. */
-  former: FormerFileTable[]
+  former: MergedOrVoidedFileTable[]
   directory: UnitDirectory
   /** The officials whose approved study leave covers the day that is shown. */
   studying: ReadonlySet<string>
@@ -78,7 +78,7 @@ export async function readOfficialSummary(
     certificates: papers.has('certificate') ? await listVisibleCertificatesOfOfficial(db, ability, row) : [],
     former: papers.has('former') ? await listFormerFiles(db, ability, row) : [],
     directory: await unitDirectory(db),
-    studying: await readStudyingOfficials(db, asOf ?? clock.today()),
+    studying: await loadOfficialsOnStudyLeave(db, asOf ?? clock.today()),
   }
 }
 
@@ -115,7 +115,7 @@ export async function readOfficialFile(
     panels: [
       ...(await ownCorrectionRequestsPanel(deps, caller, row.id, lang)),
       ...(await officialPositionPanel(deps, caller, row, lang)),
-      ...(await actingPanel(deps, caller, {officialId: row.id}, unitName, lang)),
+      ...(await buildActingAppointmentsPanel(deps, caller, {officialId: row.id}, unitName, lang)),
       ...ordersPanel(payload.orders, translator(lang)),
       ...certificatesPanel(payload.certificates, caller, row, lang),
       ...(await lostRolesPanel(deps, caller, row.id, lang)),

@@ -4,14 +4,14 @@
 import type {Translate} from '#core'
 import {buddhistOffset, type Day, formatBaht, type Lang, yearOf} from '#thai'
 import {buildCertificateTimelineItems} from '../../certificate/certificate.page.ts'
-import {isRowValidAsKnownOn, type PersonnelEntry, type RegisterMoment} from '../../entry/entry.ts'
+import {type AsOfAndKnownDates, isRowValidAsKnownOn, type PersonnelEntry} from '../../entry/entry.ts'
 import {entryKinds} from '../../entry/entry-kind.ts'
 import {describeEntry} from '../../entry/entry-summary.ts'
 import {listStandaloneOrderEvents, mapOrderCitationsByRow} from '../../order/list/list.official.ts'
-import type {OfficialDatedRow} from '../../tables.ts'
+import type {OfficialHistoryRow} from '../../tables.ts'
 import {type UnitDirectory, unitLabelOnDate} from '../../unit/unit-directory.ts'
 import {formatPositionName} from '../official.ts'
-import type {DatedRows, PostingRow} from '../official-file.store.ts'
+import type {OfficialHistoryRows, PostingRow} from '../official-file.store.ts'
 import {resolveOfficialStatus} from '../official-status.ts'
 import type {OfficialSummary} from './read-file.ts'
 
@@ -23,11 +23,11 @@ type TimelineEntry = {on: Day | null; what: string; note: string | null; quiet: 
 
 type TimelineSources = {
   enteredOn: Day | null
-  rows: DatedRows
+  rows: OfficialHistoryRows
   entries: readonly PersonnelEntry[]
   directory: UnitDirectory
   may(field: string): boolean
-  moment: RegisterMoment | null
+  moment: AsOfAndKnownDates | null
   today: Day
   /** The citation of the order that created each dated row, keyed by row id. */
   restsOn: ReadonlyMap<string, string>
@@ -99,13 +99,13 @@ function describePost(
   }
 }
 
-const formatSupersededNote = ({supersededAt}: OfficialDatedRow, t: Translate): string | null =>
+const formatSupersededNote = ({supersededAt}: OfficialHistoryRow, t: Translate): string | null =>
   supersededAt === null ? null : t('official.dated.supersededAt', {at: supersededAt})
 
 /** Prefixes a note with a 'forthcoming' label if the change has not taken effect yet. */
 const withPendingLabel = (
   note: string | null | undefined,
-  {supersededAt, pending}: OfficialDatedRow,
+  {supersededAt, pending}: OfficialHistoryRow,
   t: Translate,
 ): string | null =>
   [supersededAt === null && pending === 1 ? t('official.dated.forthcoming') : null, note].filter(Boolean).join(' · ') ||
@@ -141,7 +141,7 @@ const formatRemovedNote = ({removed, supersededAt}: PersonnelEntry, t: Translate
 export function collectCareerTimelineSources(
   at: OfficialSummary,
   may: (field: string) => boolean,
-  {moment, today}: {moment: RegisterMoment | null; today: Day},
+  {moment, today}: {moment: AsOfAndKnownDates | null; today: Day},
   t: Translate,
 ): Parameters<typeof buildCareerTimeline>[0] {
   const {rows, directory, orders, certificates} = at

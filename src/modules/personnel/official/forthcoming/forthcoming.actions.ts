@@ -3,17 +3,17 @@
 import {type Tx, transact} from '#core'
 import {conflict, notFound, orNotFound} from '#lib'
 import type {JobRunner} from '#services/jobs'
-import type {OfficialDatedRow} from '../../tables.ts'
+import type {OfficialHistoryRow} from '../../tables.ts'
 import {assertCanCorrectOfficial, buildOfficialEvent} from '../official.actions.ts'
 import {lockOfficials} from '../official-batch.store.ts'
-import {datedKinds, diffOfficialFields, fieldsByDatedKind} from '../official-correction.ts'
+import {diffOfficialFields, fieldsByDatedKind, officialHistoryKinds} from '../official-correction.ts'
 import {
-  activateDatedRows,
-  type DatedKind,
-  type DatedRows,
+  activatePendingHistoryRows,
   listOfficialsWithDueChanges,
   loadOfficialDatedRows,
   lockVisibleOfficial,
+  type OfficialHistoryKind,
+  type OfficialHistoryRows,
   supersedeDatedRows,
   updateOfficial,
 } from '../official-file.store.ts'
@@ -25,11 +25,11 @@ export async function applyDueOfficialChanges(tx: Tx, officialId: string): Promi
   const row = (await lockOfficials(tx.db, [officialId])).get(officialId)
   if (!row) return
   const rows = await loadOfficialDatedRows(tx.db, officialId)
-  const isDue = ({pending, validFrom, supersededAt}: OfficialDatedRow) =>
+  const isDue = ({pending, validFrom, supersededAt}: OfficialHistoryRow) =>
     pending === 1 && supersededAt === null && validFrom !== null && validFrom <= tx.today
-  const due = datedKinds.map((kind) => ({kind, ids: rows[kind].filter(isDue).map(({id}) => id)}))
+  const due = officialHistoryKinds.map((kind) => ({kind, ids: rows[kind].filter(isDue).map(({id}) => id)}))
   if (due.every(({ids}) => ids.length === 0)) return
-  for (const {kind, ids} of due) await activateDatedRows(tx.db, kind, ids)
+  for (const {kind, ids} of due) await activatePendingHistoryRows(tx.db, kind, ids)
   const next = buildCurrentOfficialRow(row, rows, tx)
   if (!(await updateOfficial(tx.db, row, next))) throw conflict('refusal.changed')
   tx.record({...buildOfficialEvent('took-effect', next), ...diffOfficialFields(row, next)})
@@ -38,10 +38,10 @@ export async function applyDueOfficialChanges(tx: Tx, officialId: string): Promi
 /** Returns the official's row with the posting, salary and status that are in force today. */
 export function buildCurrentOfficialRow(
   row: OfficialRow,
-  rows: DatedRows,
+  rows: OfficialHistoryRows,
   {today, now}: Pick<Tx, 'today' | 'now'>,
 ): OfficialRow {
-  const values = datedKinds.flatMap((kind) => {
+  const values = officialHistoryKinds.flatMap((kind) => {
     const holds = rows[kind].find(
       ({supersededAt, validFrom}) => supersededAt === null && (validFrom === null || validFrom <= today),
     )
@@ -53,7 +53,7 @@ export function buildCurrentOfficialRow(
 
 /** What a dated row holds besides the fields of the form. */
 const moreColumns = {posting: ['positionId'], salary: [], status: ['isElsewhere']}
-const columnsOfKind = (kind: DatedKind): string[] => [...fieldsByDatedKind[kind], ...moreColumns[kind]]
+const columnsOfKind = (kind: OfficialHistoryKind): string[] => [...fieldsByDatedKind[kind], ...moreColumns[kind]]
 
 /**
  * Withdraws a change recorded for a future day.
@@ -63,7 +63,7 @@ export async function withdrawForthcomingChange(tx: Tx, officialId: string, rowI
   const row = orNotFound(await lockVisibleOfficial(tx.db, tx.ability, officialId))
   assertCanCorrectOfficial(tx, row)
   const rows = await loadOfficialDatedRows(tx.db, officialId)
-  for (const kind of datedKinds) {
+  for (const kind of officialHistoryKinds) {
     const found = rows[kind].find(({id}) => id === rowId)
     if (!found) continue
     if (found.pending === 0 || found.supersededAt !== null) throw conflict('official.dated.tooLate')

@@ -5,7 +5,7 @@ import {pluckIds} from '#lib'
 import type {Day} from '#thai'
 import {withEducation} from '../../entry/education.ts'
 import {loadNameChangeEntries} from '../../entry/entry.store.ts'
-import type {RegisterMoment} from '../../entry/entry.ts'
+import type {AsOfAndKnownDates} from '../../entry/entry.ts'
 import {deriveNameAsOf} from '../../entry/name-history.ts'
 import {applyPostingsOnDate, loadDatedRowsInForce} from '../moment/moment.store.ts'
 import {type OfficialRow, type OfficialValues, pickOfficialValues} from '../official-row.ts'
@@ -53,7 +53,7 @@ export async function loadPastOfficialExportBatch(
   db: Reader,
   ability: Ability,
   chosen: Omit<PastOfficialListQuery, 'from' | 'back' | 'limit'>,
-  moment: RegisterMoment,
+  moment: AsOfAndKnownDates,
   from: OfficialListCursor | null,
 ): Promise<{officials: {row: OfficialRow; values: OfficialValues}[]; last: OfficialListCursor | null}> {
   const listed = await listPastOfficials(db, {...chosen, from, back: false, limit: batchSize}, moment)

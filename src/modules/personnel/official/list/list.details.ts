@@ -4,19 +4,19 @@ import {once, pluckIds} from '#lib'
 import {applyListSortAndGrouping} from '#services/lists'
 import {type Day, fiscalYearEnd, fiscalYearOf, fiscalYearStart, readNationalId} from '#thai'
 import {type Ctx, getPageReader, withQuery} from '#web'
-import type {RegisterMoment} from '../../entry/entry.ts'
-import {buildRosterFilters, rosterChoiceToQuery, rosterFilterValues} from '../../roster/choice.ts'
+import type {AsOfAndKnownDates} from '../../entry/entry.ts'
+import {buildRosterFilters, rosterFilterValues, toRosterQueryParams} from '../../roster/choice.ts'
 import type {RosterColumnName} from '../../roster/columns.ts'
 import {recordRosterViewed} from '../../roster/roster.export.ts'
 import {buildRosterCells, buildRosterHeadings, listRosterCaveats, rosterFilterLabels} from '../../roster/roster.page.ts'
 import {createRosterLoader} from '../../roster/roster.read.ts'
 import {rosterListColumns} from '../../roster/roster.source.ts'
 import {canListOfficials, rosterChoicePath, rosterPath} from '../../roster/roster.ts'
-import {pickRosterParameters, staffListToRosterChoice, toStaffListParameter} from '../../roster/staff-list.ts'
+import {pickRosterParameters, staffListToRosterOptions, toStaffListParameter} from '../../roster/staff-list.ts'
 import {unitDirectory} from '../../unit/unit-directory.ts'
 import {officialsPath} from '../official.ts'
-import {anyStatus, atWorkStatus, inServiceFilter, onStudyLeave} from '../official-status.ts'
-import {readStudyingOfficials} from '../study-leave.store.ts'
+import {allStatusesFilterValue, atWorkStatus, inServiceFilter, onStudyLeave} from '../official-status.ts'
+import {loadOfficialsOnStudyLeave} from '../study-leave.store.ts'
 import {loadOfficialListPage} from './list.read.ts'
 import {officialListPageSize, parseOfficialListFilter} from './list.ts'
 
@@ -39,7 +39,7 @@ export async function prepareStaffList(
   ctx: Ctx,
   deps: Deps,
   query: Record<string, string>,
-  moment: RegisterMoment | null,
+  moment: AsOfAndKnownDates | null,
 ) {
   const reader = getPageReader(ctx, deps)
   const {ability, today, t} = reader
@@ -48,14 +48,14 @@ export async function prepareStaffList(
   // Rosters do not support `knownOn`, the register as it was known on an earlier date.
   const hasRoster = canListOfficials(ability) && !moment?.knownOn
   const details = hasRoster ? pickRosterParameters(query) : []
-  const choose = once(() => staffListToRosterChoice(query, filter, moment?.asOf ?? null, ability))
+  const choose = once(() => staffListToRosterOptions(query, filter, moment?.asOf ?? null, ability))
   const open = once(() => createRosterLoader(deps, ability, 'read', choose()))
   // Filtering by 'at work' or 'on study leave' must take approved study leave into account. The list's database index
   // cannot do that, because it holds only the status stored in the personnel file.
   const dependsOnLeave =
     hasRoster &&
     (filter.only.status === atWorkStatus || filter.only.status === onStudyLeave) &&
-    (await readStudyingOfficials(deps.db, moment?.asOf ?? today)).size > 0
+    (await loadOfficialsOnStudyLeave(deps.db, moment?.asOf ?? today)).size > 0
   let arrangedBy: RosterColumnName[] = []
 
   async function readAll(names: string[]) {
@@ -85,7 +85,7 @@ export async function prepareStaffList(
     await recordRosterViewed(deps, ctx.state.caller, roster, [...shown, ...used], rows.length)
     const facts = await roster.factsOf(rows, shown)
     const heads = buildRosterHeadings(shown, t)
-    const exported = rosterChoiceToQuery({...choice, columns: query.columns ? shown : [...defaultColumns, ...shown]})
+    const exported = toRosterQueryParams({...choice, columns: query.columns ? shown : [...defaultColumns, ...shown]})
     const mayExport = rows.length > 0 && canSome(ability, 'export', 'Official') && !readNationalId(filter.text).ok
     return {
       columns: heads,
@@ -112,7 +112,7 @@ export async function prepareStaffList(
   function choiceLink(): string {
     const choice = choose()
     const within = String(new URLSearchParams([...new URLSearchParams(choice.within ?? ''), ...list.parameters]))
-    return withQuery(rosterChoicePath, rosterChoiceToQuery({...choice, within}))
+    return withQuery(rosterChoicePath, toRosterQueryParams({...choice, within}))
   }
 
   return {
@@ -128,7 +128,8 @@ export async function prepareStaffList(
   }
 }
 
-const isKnownStatus = (status = anyStatus): boolean => [inServiceFilter, ...rosterFilterValues.status].includes(status)
+const isKnownStatus = (status = allStatusesFilterValue): boolean =>
+  [inServiceFilter, ...rosterFilterValues.status].includes(status)
 
 /** Builds shortcuts to the most common staff list queries, limited to columns that the user may read. */
 function quickFilters(offered: string[], today: Day, t: Translate) {

@@ -3,17 +3,17 @@
 import {type Ability, type Caller, canSome, type Deps, translator} from '#core'
 import {forbidden} from '#lib'
 import type {ExportCellValue} from '#lib/sheets'
-import {exportSheetFile, type Sheet, type SheetLoader} from '#services/lists'
+import {exportSheetFile, type SheetLoader, type SpreadsheetExport} from '#services/lists'
 import {type Day, formatDay, type Lang, readNationalId} from '#thai'
-import type {RegisterMoment} from '../../entry/entry.ts'
+import type {AsOfAndKnownDates} from '../../entry/entry.ts'
 import {loadImportDirectory} from '../../import/import-directory.ts'
-import type {UnitNames} from '../../import/import-row.ts'
+import type {WorkbookUnitNameLookup} from '../../import/import-row.ts'
 import {createUnitExportEventBuilder, type UnitDirectory, unitDirectory} from '../../unit/unit-directory.ts'
 import {type PersonnelColumnField, personnelColumnHeading, personnelWorkbookColumns} from '../../workbook/columns.ts'
-import {parseMomentParams} from '../moment/moment.page.ts'
+import {parseAsOfDateParams} from '../moment/moment.page.ts'
 import {nationalIdIndex, type OfficialValues, tryDecryptNationalId} from '../official-row.ts'
 import {resolveOfficialStatus} from '../official-status.ts'
-import {findOfficialByIdIndex, type OfficialListCursor} from '../search/index.ts'
+import {findOfficialByBlindIndex, type OfficialListCursor} from '../search/index.ts'
 import {
   loadOfficialExportBatch,
   loadOfficialValuesOnDate,
@@ -33,7 +33,7 @@ import {
 export const officialExportFormats = ['xlsx', 'csv'] as const
 
 /** `query` holds the filters of the list, as in its address; without it everybody is exported. */
-type ListQuery = {asOf: Day; query?: OfficialListParams; lang?: Lang; moment?: RegisterMoment | null}
+type ListQuery = {asOf: Day; query?: OfficialListParams; lang?: Lang; moment?: AsOfAndKnownDates | null}
 
 /**
  * The officials that the caller may export, in name order, as of a day. The trail records how many.
@@ -46,7 +46,7 @@ export async function exportOfficials(deps: Deps, caller: Caller, params: ListQu
 
 /** Builds the export sheet of the staff list, as of today or of the past date that the list shows. */
 export const officialsSheet: SheetLoader = async (deps, caller, params) => {
-  const {moment} = parseMomentParams(params.query, deps.clock.today())
+  const {moment} = parseAsOfDateParams(params.query, deps.clock.today())
   return buildSheet(deps, caller, {...params, asOf: moment?.asOf ?? deps.clock.today(), moment})
 }
 
@@ -54,7 +54,7 @@ async function buildSheet(
   deps: Deps,
   caller: Caller,
   {asOf, query = {}, lang = 'th', moment = null}: ListQuery,
-): Promise<Sheet> {
+): Promise<SpreadsheetExport> {
   const {ability} = caller
   if (!canSome(ability, 'export', 'Official')) throw forbidden()
   const filter = parseOfficialListFilter(query)
@@ -86,7 +86,7 @@ export function createOfficialExportEventBuilder(
   unit: string,
   directory: UnitDirectory,
   params: Record<string, unknown> = {},
-): Sheet['eventOf'] {
+): SpreadsheetExport['eventOf'] {
   const unitId = unitOf(ability, unit, directory)
   return createUnitExportEventBuilder('personnel.official.exported', unitId, params)
 }
@@ -104,7 +104,7 @@ async function* pastRows(
   caller: Caller,
   filter: OfficialListFilter,
   directory: UnitDirectory,
-  moment: RegisterMoment,
+  moment: AsOfAndKnownDates,
 ) {
   const {ability} = caller
   const chosen = await buildPastOfficialListQuery(deps.db, resolveOfficialScope(ability, 'export'), filter, directory)
@@ -127,7 +127,7 @@ async function buildSelection(
   const scope = resolveOfficialScope(ability, 'export')
   const narrowed = applyFilterToOfficialScope(scope, filter, directory)
   const id = readNationalId(filter.text)
-  const holder = id.ok ? await findOfficialByIdIndex(db, nationalIdIndex(keys, id.id)) : undefined
+  const holder = id.ok ? await findOfficialByBlindIndex(db, nationalIdIndex(keys, id.id)) : undefined
   if (!holder) return {...narrowed, ...(await chooseOfficialListStrategy(db, scope, filter, narrowed))}
   const within = filter.unit === '' ? null : listUnitAndSubunitIds(directory, filter.unit)
   return {units: [], own: {id: holder.id, within}, only: filter.only, text: '', wide: false}
@@ -152,7 +152,7 @@ async function* officialsOn({db, clock}: Deps, {ability}: Caller, chosen: Offici
   }
 }
 
-function rowOf(nationalId: string, official: OfficialValues, namesOf: UnitNames): ExportCellValue[] {
+function rowOf(nationalId: string, official: OfficialValues, namesOf: WorkbookUnitNameLookup): ExportCellValue[] {
   const unit = namesOf(official.unitId)
   const day = (value: Day | null): ExportCellValue => (value === null ? null : {date: value})
   const cells: Record<PersonnelColumnField, ExportCellValue> = {

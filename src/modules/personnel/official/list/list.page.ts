@@ -5,9 +5,9 @@ import {pageHead, withQuery} from '#web'
 import {importsPath} from '../../import/import.ts'
 import {rosterPath} from '../../roster/roster.ts'
 import type {UnitDirectory} from '../../unit/unit-directory.ts'
-import {buildAsOfControls, type MomentParams, momentToQueryParams} from '../moment/moment.page.ts'
+import {buildAsOfControls, momentToQueryParams, type PointInTimeQueryParams} from '../moment/moment.page.ts'
 import {formatPositionLevel, officialsPath} from '../official.ts'
-import {anyStatus, atWorkStatus, inServiceFilter} from '../official-status.ts'
+import {allStatusesFilterValue, atWorkStatus, inServiceFilter} from '../official-status.ts'
 import type {OfficialListRow} from '../search/index.ts'
 import type {OfficialListResult} from './list.read.ts'
 import {
@@ -78,7 +78,7 @@ function makeFrame(filter: OfficialListFilter, directory: UnitDirectory): Filter
  * the roster can be saved.
  */
 function buildRosterLink(filter: OfficialListFilter): string {
-  const {personnelType: kind = null, status = anyStatus} = filter.only
+  const {personnelType: kind = null, status = allStatusesFilterValue} = filter.only
   const others = officialFilterToParams(filter, ['kind', 'status', ...(readNationalId(filter.text).ok ? ['q'] : [])])
   return withQuery(rosterPath, {
     kind,
@@ -110,7 +110,7 @@ type Can = {create: boolean; count: boolean; exported: number}
 
 /** Builds the staff list page. `details` holds the query parameters of the extra columns and filters. */
 export function officialsPage(
-  read: OfficialListResult & {asked: MomentParams},
+  read: OfficialListResult & {asked: PointInTimeQueryParams},
   can: Can,
   t: Translate,
   details: [string, string][] = [],
@@ -128,7 +128,9 @@ export function officialsPage(
     sentence: describeList(read, t),
     search,
     filters,
-    chips: chips.map((chip) => (chip.label === anyStatus ? {...chip, label: t('roster.anyStatus')} : chip)),
+    chips: chips.map((chip) =>
+      chip.label === allStatusesFilterValue ? {...chip, label: t('roster.anyStatus')} : chip,
+    ),
     clear: details.length > 0 ? withQuery(officialsPath, momentToQueryParams(moment)) : clear,
     chooseColumns: can.count ? chooseColumns : null,
     moment: buildAsOfControls(
@@ -167,7 +169,7 @@ const exportOf = (query: string, count: number | null, t: Translate) =>
 
 /** What the list shows, in one sentence: who, how many, where, and in which order. */
 function describeList(
-  {rows, filter, directory, total, earlier, later, asked: params}: OfficialListResult & {asked: MomentParams},
+  {rows, filter, directory, total, earlier, later, asked: params}: OfficialListResult & {asked: PointInTimeQueryParams},
   t: Translate,
 ) {
   const kind = filter.only.personnelType ?? t('personnel.official.list.everybody')

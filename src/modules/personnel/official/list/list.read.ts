@@ -2,14 +2,14 @@ import {type Ability, can, canSome, type Deps, type Reader} from '#core'
 import {pluckIds} from '#lib'
 import {fullName, readNationalId} from '#thai'
 import {loadNameChangeEntries} from '../../entry/entry.store.ts'
-import type {RegisterMoment} from '../../entry/entry.ts'
+import type {AsOfAndKnownDates} from '../../entry/entry.ts'
 import {deriveNameAsOf} from '../../entry/name-history.ts'
 import {type UnitDirectory, unitDirectory} from '../../unit/unit-directory.ts'
 import {nationalIdIndex} from '../official-row.ts'
 import {
   bucketsFor,
-  findOfficialByIdIndex,
-  findOfficialCountCell,
+  findOfficialByBlindIndex,
+  findOfficialHeadcountGroup,
   listOfficials,
   listPastOfficials,
   loadOfficialCounts,
@@ -77,7 +77,7 @@ async function byNationalId(
 ) {
   const read = readNationalId(filter.text)
   if (!read.ok || !canSome(ability, 'read', 'Official')) return null
-  const found = await findOfficialByIdIndex(db, nationalIdIndex(keys, read.id))
+  const found = await findOfficialByBlindIndex(db, nationalIdIndex(keys, read.id))
   if (!found || !can(ability, 'read', 'Official', found, 'nationalId')) return null
   const {only, unit} = filter
   const within = unit === '' ? null : listUnitAndSubunitIds(directory, unit)
@@ -146,7 +146,7 @@ async function countMatches(
   const counts = await loadOfficialCounts(db)
   const among = sumOfficialCounts(counts, `${scope.key} ${filter.key}`, units, only)
   const reached = sumOfficialCounts(counts, `${scope.key} ${filter.unit}`, units, {})
-  const cell = own ? await findOfficialCountCell(db, own.id) : null
+  const cell = own ? await findOfficialHeadcountGroup(db, own.id) : null
   const aside =
     cell !== null &&
     matchesOfficialCountFilter(cell, only) &&
@@ -162,7 +162,7 @@ export async function loadPastOfficialListPage(
   {db}: Pick<Deps, 'db'>,
   ability: Ability,
   query: OfficialListParams,
-  moment: RegisterMoment,
+  moment: AsOfAndKnownDates,
 ): Promise<OfficialListResult> {
   const directory = await unitDirectory(db)
   const filter = parseOfficialListFilter(query)
@@ -175,7 +175,12 @@ export async function loadPastOfficialListPage(
 /**
  * Replaces current names with the names at a past date, where the user may see former names. Runs one query per page.
  */
-async function withPastNames(db: Reader, ability: Ability, rows: OfficialListResult['rows'], moment: RegisterMoment) {
+async function withPastNames(
+  db: Reader,
+  ability: Ability,
+  rows: OfficialListResult['rows'],
+  moment: AsOfAndKnownDates,
+) {
   const entries = await loadNameChangeEntries(db, pluckIds(rows))
   return rows.map((row) => {
     const own = entries.get(row.id)

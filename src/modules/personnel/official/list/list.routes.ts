@@ -13,17 +13,17 @@ import {
   withQuery,
 } from '#web'
 import {exportOfficialsJob} from '../../abilities.ts'
-import type {RegisterMoment} from '../../entry/entry.ts'
+import type {AsOfAndKnownDates} from '../../entry/entry.ts'
 import {positionLevels, positionTypes} from '../../position/position-level.ts'
 import {canReadRosterColumn} from '../../roster/columns.ts'
 import {canListOfficials} from '../../roster/roster.ts'
 import {readSavedLists} from '../../roster/saved-lists.ts'
 import {pickRosterParameters} from '../../roster/staff-list.ts'
 import {type UnitDirectory, unitDirectory} from '../../unit/unit-directory.ts'
-import {momentToQueryParams, parseMomentParams} from '../moment/moment.page.ts'
+import {momentToQueryParams, parseAsOfDateParams} from '../moment/moment.page.ts'
 import {officialPath, officialsPath, ownPersonnelFilePath, personnelTypes} from '../official.ts'
-import {anyStatus, inServiceFilter, officialStatuses} from '../official-status.ts'
-import {readStudyingOfficials, withStudyLeave} from '../study-leave.store.ts'
+import {allStatusesFilterValue, inServiceFilter, officialStatuses} from '../official-status.ts'
+import {loadOfficialsOnStudyLeave, withStudyLeave} from '../study-leave.store.ts'
 import {prepareStaffList} from './list.details.ts'
 import {officialExportFormats, officialsSheet} from './list.export.ts'
 import {listActiveOfficialFilters, officialsPage} from './list.page.ts'
@@ -54,11 +54,11 @@ function officialFilters(
   query: Record<string, string>,
   ability: Ability,
   directory: UnitDirectory,
-  moment: RegisterMoment | null,
+  moment: AsOfAndKnownDates | null,
   t: Translate,
 ) {
   const filter = parseOfficialListFilter(query)
-  const statuses = [...toOptions(officialStatuses), {value: anyStatus, label: t('roster.anyStatus')}]
+  const statuses = [...toOptions(officialStatuses), {value: allStatusesFilterValue, label: t('roster.anyStatus')}]
   const degree: ListFilterField = {name: 'degree', label: 'roster.field.degree', kind: 'text', options: []}
   const fields = [
     field('unit', 'unit', unitOptions(filter, resolveOfficialScope(ability, 'read'), directory)),
@@ -128,7 +128,7 @@ async function readUsualPage(
   deps: Deps,
   ability: Ability,
   query: OfficialListParams,
-  moment: RegisterMoment | null,
+  moment: AsOfAndKnownDates | null,
   isDefaultStatus: boolean,
 ): Promise<OfficialListResult> {
   const read = moment
@@ -136,7 +136,7 @@ async function readUsualPage(
     : await loadOfficialListPage(deps, ability, query)
   if (read.rows.length === 0 && read.filter.text !== '' && isDefaultStatus)
     return readUsualPage(deps, ability, {...query, status: ''}, moment, false)
-  const studying = await readStudyingOfficials(deps.db, moment?.asOf ?? deps.clock.today())
+  const studying = await loadOfficialsOnStudyLeave(deps.db, moment?.asOf ?? deps.clock.today())
   return {...read, rows: read.rows.map((row) => withStudyLeave(row, studying))}
 }
 
@@ -148,7 +148,7 @@ async function pageOf(ctx: Ctx, deps: Deps) {
   // who see only their own file.
   const isDefaultStatus = !sentQuery.status && !wantsJson(ctx) && canListOfficials(ability)
   const query = isDefaultStatus ? {...sentQuery, status: inServiceFilter} : sentQuery
-  const params = parseMomentParams(query, reader.today)
+  const params = parseAsOfDateParams(query, reader.today)
   const {moment} = params
   const {list, details, detailed, choiceLink, quickFilters} = await prepareStaffList(ctx, deps, query, moment)
   const read = list.rows
@@ -185,6 +185,6 @@ async function pageOf(ctx: Ctx, deps: Deps) {
 
 async function filtersOf(ctx: Ctx, deps: Deps) {
   const query = parseQueryParams(ctx)
-  const {moment} = parseMomentParams(query, deps.clock.today())
+  const {moment} = parseAsOfDateParams(query, deps.clock.today())
   return officialFilters(query, ctx.state.caller.ability, await unitDirectory(deps.db), moment, translatorFor(ctx))
 }

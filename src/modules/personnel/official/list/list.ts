@@ -1,10 +1,10 @@
 // Decides which officials a list shows: those the reader may see, narrowed by the filter.
 
-import {type Ability, type Action, listPermissionBranches, splitRulesIntoBranches} from '#core'
+import {type Ability, type Action, listPermissionRowFilters, splitRulesIntoBranches} from '#core'
 import {buildNormalisedSearchText, splitTitle, stripThousandsSeparators} from '#thai'
 import {collectUnitSubtree} from '../../unit/unit.ts'
 import type {UnitDirectory} from '../../unit/unit-directory.ts'
-import {anyStatus} from '../official-status.ts'
+import {allStatusesFilterValue} from '../official-status.ts'
 import type {OfficialFilterColumn, OfficialListCursor, OfficialListQuery} from '../search/index.ts'
 
 export const officialListPageSize = 50
@@ -46,7 +46,9 @@ function readScope(ability: Ability, action: Action<'Official'>): Omit<OfficialS
   const other = found.find(({field}) => field !== 'unitId' && field !== 'id')
   if (other) throw new Error(`officials cannot be listed by ${other.field}`)
   const units = values('unitId')
-  const open = listPermissionBranches(ability, 'read', 'Official', 'formerNames')?.find(({field}) => field === 'unitId')
+  const open = listPermissionRowFilters(ability, 'read', 'Official', 'formerNames')?.find(
+    ({field}) => field === 'unitId',
+  )
   const known = new Set(open?.values)
   return {units, own: values('id')[0] ?? null, nowOnly: units.some((id) => !known.has(id))}
 }
@@ -86,9 +88,16 @@ export function parseOfficialListFilter(query: OfficialListParams): OfficialList
   for (const kind in officialFilterParameters) {
     const value = truncate(query[officialFilterParameters[kind as OfficialFilterColumn]])
     key += `\n${value}`
-    if (value !== '' && !(kind === 'status' && value === anyStatus)) only[kind as OfficialFilterColumn] = value
+    if (value !== '' && !(kind === 'status' && value === allStatusesFilterValue))
+      only[kind as OfficialFilterColumn] = value
   }
-  return {text: truncate(query.q).trim(), unit, only, key, ...(query.status === anyStatus && {isAnyStatus: true})}
+  return {
+    text: truncate(query.q).trim(),
+    unit,
+    only,
+    key,
+    ...(query.status === allStatusesFilterValue && {isAnyStatus: true}),
+  }
 }
 
 /** Converts a filter to query parameters, omitting the names in `without`. */
@@ -96,7 +105,7 @@ export function officialFilterToParams(
   {text, unit, only, isAnyStatus}: OfficialListFilter,
   without: string[] = [],
 ): [string, string][] {
-  const values = isAnyStatus ? {...only, status: anyStatus} : only
+  const values = isAnyStatus ? {...only, status: allStatusesFilterValue} : only
   const all: [string, string][] = [
     ['q', text],
     ['unit', unit],

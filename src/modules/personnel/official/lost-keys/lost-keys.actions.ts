@@ -1,7 +1,7 @@
 // Recovers from the permanent loss of the key file: the register is preserved, and national IDs are restored from a
 // workbook.
 
-import {adoptKeys, type Caller, canSome, type Deps, transact} from '#core'
+import {type Caller, canSome, type Deps, replaceEncryptionKeyFingerprint, transact} from '#core'
 import {forbidden} from '#lib'
 import {loadSavedImportAnswers} from '#services/imports'
 import {retireSigningKeys} from '#services/seals'
@@ -31,7 +31,7 @@ export async function adoptNewKeys(
   const {rows} = workbook ? await readOfficialsFile(workbook, {units, answers, today: clock.today()}) : {rows: []}
   const known = Map.groupBy(rows, ({official}) => identityKey(official))
   return transact(deps, caller, async (tx) => {
-    await adoptKeys(tx.db, keys)
+    await replaceEncryptionKeyFingerprint(tx.db, keys)
     await retireSigningKeys(tx, deps)
     await expireImports(tx.db, tx.now)
     const counts = {given: 0, missing: 0}

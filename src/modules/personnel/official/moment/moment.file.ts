@@ -1,14 +1,14 @@
 // Reconstructs a personnel file as of a past date. It includes only values that have a history, such as salary, or that
 // never change, such as the birth date. Other values are known only for today.
 import type {Day} from '#thai'
-import {endOfDay, isRowValidAsKnownOn, type PersonnelEntry, type RegisterMoment} from '../../entry/entry.ts'
+import {type AsOfAndKnownDates, endOfDay, isRowValidAsKnownOn, type PersonnelEntry} from '../../entry/entry.ts'
 import {getDisplayNameAsOf} from '../../entry/name-history.ts'
-import type {OfficialDatedRow, PostingColumns} from '../../tables.ts'
-import type {DatedRows} from '../official-file.store.ts'
+import type {OfficialHistoryRow, PostingColumns} from '../../tables.ts'
+import type {OfficialHistoryRows} from '../official-file.store.ts'
 import type {OfficialRow} from '../official-row.ts'
 
 /** An official's values as of a past date. An empty unit or status means unknown. */
-export type PastOfficial = OfficialRow & {known: 'yes' | 'not-entered' | 'not-recorded'; asOf: Day}
+export type OfficialRecordAsOf = OfficialRow & {known: 'yes' | 'not-entered' | 'not-recorded'; asOf: Day}
 
 const noPost: PostingColumns = {
   positionId: null,
@@ -21,7 +21,7 @@ const noPost: PostingColumns = {
 }
 
 /** The fields that are known for a past moment: those in dated rows, and those that never change. */
-export const pastOfficialFields = new Set<string>([
+export const fieldsKnownForPastDates = new Set<string>([
   'title',
   'firstName',
   'surname',
@@ -34,12 +34,12 @@ export const pastOfficialFields = new Set<string>([
 ])
 
 /** The rows that were known at a moment and had begun by then. */
-const rowsAsOf = <Row extends OfficialDatedRow>(rows: readonly Row[], {asOf, knownOn}: RegisterMoment): Row[] =>
+const rowsAsOf = <Row extends OfficialHistoryRow>(rows: readonly Row[], {asOf, knownOn}: AsOfAndKnownDates): Row[] =>
   rows
     .filter((row) => isRowValidAsKnownOn(row, knownOn) && (row.validFrom === null || row.validFrom <= asOf))
     .map((row) => (row.supersededAt === null && row.pending === 0 ? row : {...row, supersededAt: null, pending: 0}))
 
-export function filterDatedRowsAsOf(rows: DatedRows, moment: RegisterMoment): DatedRows {
+export function filterOfficialHistoryAsOf(rows: OfficialHistoryRows, moment: AsOfAndKnownDates): OfficialHistoryRows {
   return {
     posting: rowsAsOf(rows.posting, moment),
     salary: rowsAsOf(rows.salary, moment),
@@ -47,12 +47,12 @@ export function filterDatedRowsAsOf(rows: DatedRows, moment: RegisterMoment): Da
   }
 }
 
-export function buildPastOfficial(
-  {row, rows, entries}: {row: OfficialRow; rows: DatedRows; entries: readonly PersonnelEntry[]},
-  moment: RegisterMoment,
+export function buildOfficialRecordAsOf(
+  {row, rows, entries}: {row: OfficialRow; rows: OfficialHistoryRows; entries: readonly PersonnelEntry[]},
+  moment: AsOfAndKnownDates,
   today: Day,
-): PastOfficial {
-  const then = filterDatedRowsAsOf(rows, moment)
+): OfficialRecordAsOf {
+  const then = filterOfficialHistoryAsOf(rows, moment)
   const known = knownAt(row, moment)
   const isKnown = known === 'yes'
   const {positionNumber, positionTitle, positionType, positionLevel, positionSince, unitId} =
@@ -78,7 +78,7 @@ export function buildPastOfficial(
   }
 }
 
-function knownAt({createdAt, enteredOn}: OfficialRow, {asOf, knownOn}: RegisterMoment): PastOfficial['known'] {
+function knownAt({createdAt, enteredOn}: OfficialRow, {asOf, knownOn}: AsOfAndKnownDates): OfficialRecordAsOf['known'] {
   if (knownOn !== null && createdAt >= endOfDay(knownOn)) return 'not-recorded'
   return enteredOn > asOf ? 'not-entered' : 'yes'
 }

@@ -1,18 +1,18 @@
 // The page as of a past day: reads the day, and shows the small form to choose it and the banner above the page.
 import type {Translate} from '#core'
 import {type Day, isDay, readThaiDate} from '#thai'
-import type {RegisterMoment} from '../../entry/entry.ts'
+import type {AsOfAndKnownDates} from '../../entry/entry.ts'
 
 type Field = {typed: string; day: Day | null; problem: {key: string; values?: Record<string, string | number>} | null}
 
 /** The parsed `asOf` and `knownOn` query parameters. `moment` is null if the page shows today's data. */
-export type MomentParams = {asOf: Field; knownOn: Field; moment: RegisterMoment | null}
+export type PointInTimeQueryParams = {asOf: Field; knownOn: Field; moment: AsOfAndKnownDates | null}
 
 /**
  * Reads `asOf` and `knownOn` from an address, as Thai dates or ISO days. A day that cannot be read is reported and
  * ignored.
  */
-export function parseMomentParams(query: Record<string, string | undefined>, today: Day): MomentParams {
+export function parseAsOfDateParams(query: Record<string, string | undefined>, today: Day): PointInTimeQueryParams {
   const asOf = readField(query.asOf)
   const knownOn = readField(query.knownOn)
   const known = knownOn.day !== null && knownOn.day < today ? knownOn.day : null
@@ -28,7 +28,7 @@ function readField(text: string | undefined): Field {
   return read.ok ? {typed, day: read.day, problem: null} : {typed, day: null, problem: read.problem}
 }
 
-export const momentToQueryParams = (moment: RegisterMoment | null): [string, string][] =>
+export const momentToQueryParams = (moment: AsOfAndKnownDates | null): [string, string][] =>
   moment === null
     ? []
     : [['asOf', moment.asOf], ...(moment.knownOn === null ? [] : [['knownOn', moment.knownOn] as [string, string]])]
@@ -38,7 +38,7 @@ export const momentToQueryParams = (moment: RegisterMoment | null): [string, str
  * `back` is the URL of the current view.
  */
 export function buildAsOfControls(
-  {asOf, knownOn, moment}: MomentParams,
+  {asOf, knownOn, moment}: PointInTimeQueryParams,
   {action, back, keep = []}: {action: string; back: string; keep?: {name: string; value: string}[]},
   t: Translate,
 ) {
@@ -62,5 +62,5 @@ export function buildAsOfControls(
   }
 }
 
-const bannerOf = ({asOf, knownOn}: RegisterMoment, t: Translate): string =>
+const bannerOf = ({asOf, knownOn}: AsOfAndKnownDates, t: Translate): string =>
   knownOn === null ? t('entry.moment.asOf', {day: asOf}) : t('entry.moment.knownOn', {day: asOf, known: knownOn})

@@ -8,7 +8,7 @@ import type {PostingColumns} from '../../tables.ts'
 import {loadUnitDirectoryOnDate} from '../../unit/unit-directory.ts'
 import {formatPositionName} from '../official.ts'
 import type {OfficialValues} from '../official-row.ts'
-import {leftService, resolveOfficialStatus} from '../official-status.ts'
+import {leftServiceStatus, resolveOfficialStatus} from '../official-status.ts'
 
 type DatedTable = 'officialPosting' | 'officialSalary' | 'officialStatus'
 
@@ -69,7 +69,7 @@ export async function listUnitStaffOnDate(db: Reader, unitIds: readonly string[]
     if (batch.length < rows.length) await yieldToEventLoop()
     officialsOnDate.push(...(await applyPostingsOnDate(db, batch, day)))
   })
-  return officialsOnDate.filter(({unitId, status}) => unitIds.includes(unitId) && status !== leftService)
+  return officialsOnDate.filter(({unitId, status}) => unitIds.includes(unitId) && status !== leftServiceStatus)
 }
 
 /**

@@ -1,4 +1,4 @@
-import type {Fact, RuleTerm, Subject} from '#core/rules'
+import type {Fact, RuleFunctionDefinition, Subject} from '#core/rules'
 import {addMonths, type Day} from '#thai'
 import {positionLevels, positionTypes} from '../../position/position-level.ts'
 import {retirementDay} from '../../retirement/retirement.ts'
@@ -30,7 +30,7 @@ export const positionLevelFact: Fact = {
   label: {th: 'ระดับตำแหน่ง', en: 'position level'},
 }
 
-const retirementDayTerm: RuleTerm = {
+const retirementDayTerm: RuleFunctionDefinition = {
   gives: 'date',
   params: {birthDate: {from: 'fact', type: 'date'}, age: {from: 'parameter', type: 'int'}},
   compute: ({birthDate, age}) => retirementDay(birthDate as Day, age as number),
@@ -39,7 +39,7 @@ const retirementDayTerm: RuleTerm = {
 /**
  * A rule term that adds one to a parameter, giving the number of evaluations required after one extension of probation.
  */
-const oneMore: RuleTerm = {
+const oneMore: RuleFunctionDefinition = {
   gives: 'int',
   params: {than: {from: 'parameter', type: 'int'}},
   words: {th: '{{than}} บวกอีกหนึ่งครั้ง', en: 'one more than {{than}}'},
@@ -49,7 +49,7 @@ const oneMore: RuleTerm = {
 const monthsParameter = {from: 'parameter', type: 'int'} as const
 
 /** The last day of a stage of probation. */
-const probationStageEnd: RuleTerm = {
+const probationStageEnd: RuleFunctionDefinition = {
   gives: 'date',
   params: {
     since: {from: 'fact', type: 'date'},

@@ -45,7 +45,7 @@ export const loadOfficialCounts = cached(async (db: Reader): Promise<OfficialCou
 /**
  * Finds the combination of unit, staff category, position type, level and status under which an official is counted.
  */
-export const findOfficialCountCell = cached(async (db, id: string): Promise<OfficialCountCell | null> => {
+export const findOfficialHeadcountGroup = cached(async (db, id: string): Promise<OfficialCountCell | null> => {
   const row = await db
     .selectFrom('official')
     .select([...columns, 'isElsewhere'])

@@ -1,9 +1,9 @@
 // The queries behind the list of officials: search, counts, and the list as of a past moment.
 
 export {bucketsFor, bucketsForAll, queueOfficialIndexUpdates, writeBuckets} from './bucket.store.ts'
-export {batchSearchBuckets, calculateOfficialBucket} from './bucket.ts'
+export {batchSearchBuckets, calculateOfficialSearchBucket} from './bucket.ts'
 export {
-  findOfficialCountCell,
+  findOfficialHeadcountGroup,
   loadOfficialCounts,
   matchesOfficialCountFilter,
   sumOfficialCounts,
@@ -11,9 +11,9 @@ export {
 export {
   buildPastOfficialsView,
   currentOfficialsView,
-  findOfficialByIdIndex,
+  findOfficialByBlindIndex,
   listOfficials,
-  listOfficialsWithView,
+  listOfficialsWithChosenColumns,
   listPastOfficials,
   matchesCurrentOfficialText,
   type OfficialFilterColumn,

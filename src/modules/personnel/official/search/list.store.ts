@@ -3,17 +3,17 @@
 
 import {type SqlBool, sql} from 'kysely'
 import {
-  type Buckets,
   buildConcatenatedQuery,
   cachedConcatenatedQuery,
   forceIndexHint,
   isDatabaseServer,
   type Reader,
   runConcatenatedQuery,
+  type SortedBucketNumbers,
 } from '#core'
 import {englishTitles} from '#thai'
-import {endOfDay, type RegisterMoment} from '../../entry/entry.ts'
-import {inServiceFilter, leftService, servingElsewhereStatus} from '../official-status.ts'
+import {type AsOfAndKnownDates, endOfDay} from '../../entry/entry.ts'
+import {inServiceFilter, leftServiceStatus, servingElsewhereStatus} from '../official-status.ts'
 import {batchSearchBuckets} from './bucket.ts'
 
 export type OfficialListCursor = {sortKey: string; id: string}
@@ -49,7 +49,7 @@ export type OfficialListQuery = {
   /** Whether the search leaves out former names. */
   nowOnly?: boolean
   /** The search buckets that may contain `text` (see `bucket.ts`), or null to scan all officials. */
-  shelves?: Buckets | null
+  shelves?: SortedBucketNumbers | null
   /** The pagination cursor to continue from, in either direction, or null for the first page. */
   from: OfficialListCursor | null
   back: boolean
@@ -81,7 +81,7 @@ const emptyFragment = {text: '', values: []}
 
 /** The SQL equivalent of `resolveOfficialStatus`. */
 const statusSql = (table: string, isElsewhere: string) =>
-  `(case when ${table}.status = '${leftService}' and ${isElsewhere} = 1 then '${servingElsewhereStatus}' else ${table}.status end)`
+  `(case when ${table}.status = '${leftServiceStatus}' and ${isElsewhere} = 1 then '${servingElsewhereStatus}' else ${table}.status end)`
 
 /** The space that `fullName` writes after an English title. */
 const spaceAfterTitle = `case when official.title in ('${englishTitles.join("', '")}') then ' ' else '' end`
@@ -111,10 +111,10 @@ export const currentOfficialsView: View<OfficialListRow> = {
 
 /** Loads up to `limit` officials in name order, or in reverse order when paging backwards. */
 export const listOfficials = (db: Reader, question: OfficialListQuery): Promise<OfficialListRow[]> =>
-  listOfficialsWithView(db, question, currentOfficialsView)
+  listOfficialsWithChosenColumns(db, question, currentOfficialsView)
 
 /** Loads a page of officials in name order, with the columns and joins that `view` defines. */
-export async function listOfficialsWithView<R extends OfficialListCursor>(
+export async function listOfficialsWithChosenColumns<R extends OfficialListCursor>(
   db: Reader,
   question: OfficialListQuery,
   view: View<R>,
@@ -209,7 +209,7 @@ export const matchesCurrentOfficialText = (text: string) =>
 
 const conditionsOf = (question: OfficialListQuery, only: OfficialFilterColumn[], view: Conditions): string[] => {
   const {text, nowOnly, from, back} = question
-  const isNotGone = `coalesce(${view.kinds.status}, '') not in ('${leftService}', '${servingElsewhereStatus}')`
+  const isNotGone = `coalesce(${view.kinds.status}, '') not in ('${leftServiceStatus}', '${servingElsewhereStatus}')`
   const beyond = back ? '<' : '>'
   return [
     ...(view.where.text === '' ? [] : [view.where.text]),
@@ -232,7 +232,7 @@ function sharedValues(
 }
 
 /** Finds an official by the blind index of their national ID. */
-export const findOfficialByIdIndex = (db: Reader, index: string) =>
+export const findOfficialByBlindIndex = (db: Reader, index: string) =>
   db.selectFrom('official').select(['id', 'unitId']).where('nationalIdIndex', '=', index).executeTakeFirst()
 
 /** A row of the staff list as of a past date. Values unknown for that date are null. */
@@ -260,14 +260,14 @@ const pastColumns = {
 export async function listPastOfficials(
   db: Reader,
   {within, ...question}: PastOfficialListQuery,
-  moment: RegisterMoment,
+  moment: AsOfAndKnownDates,
 ): Promise<PastOfficialListRow[]> {
   if (within?.length === 0) return []
-  return listOfficialsWithView(db, question, buildPastOfficialsView(moment, within))
+  return listOfficialsWithChosenColumns(db, question, buildPastOfficialsView(moment, within))
 }
 
 export function buildPastOfficialsView(
-  {asOf, knownOn}: RegisterMoment,
+  {asOf, knownOn}: AsOfAndKnownDates,
   within: readonly string[] | null,
 ): View<PastOfficialListRow> {
   const end = knownOn === null ? null : endOfDay(knownOn)

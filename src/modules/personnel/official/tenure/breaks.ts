@@ -1,6 +1,6 @@
 // Service is the sum of its periods: the time between leaving and coming back does not count.
 import {addDays, addMonths, type Day, daysBetween, getDayOfMonth, monthOf, yearOf} from '#thai'
-import {leftService, resolveOfficialStatus, type StoredStatus} from '../official-status.ts'
+import {leftServiceStatus, resolveOfficialStatus, type StoredStatus} from '../official-status.ts'
 
 /**
  * A period in which an official was out of service. `from` is null if the start date is not recorded, and `backOn` is
@@ -14,7 +14,11 @@ type Status = StoredStatus & {validFrom: Day | null}
  * Lists the breaks in service after the first appointment, earliest first. `statuses` must be valid rows, earliest
  * first. Pass `servingElsewhereStatus` as `away` to list the periods at other offices instead, which are not breaks.
  */
-export function listServiceBreaks(enteredOn: Day, statuses: readonly Status[], away = leftService): ServiceBreak[] {
+export function listServiceBreaks(
+  enteredOn: Day,
+  statuses: readonly Status[],
+  away = leftServiceStatus,
+): ServiceBreak[] {
   const breaks: ServiceBreak[] = []
   for (const row of statuses) {
     const {validFrom} = row
@@ -33,7 +37,7 @@ export function listServiceBreaks(enteredOn: Day, statuses: readonly Status[], a
 export const listServiceBreaksFromFile = (
   enteredOn: Day,
   rows: readonly (Status & {supersededAt: string | null; pending: number})[],
-  away = leftService,
+  away = leftServiceStatus,
 ) =>
   listServiceBreaks(
     enteredOn,

@@ -1,7 +1,7 @@
 // Where officials worked between two days, and whether they were at work. Used to count working time by unit.
 import type {Reader} from '#core'
 import {addDays, type Day} from '#thai'
-import {atWorkStatus, leftService} from '../official-status.ts'
+import {atWorkStatus, leftServiceStatus} from '../official-status.ts'
 
 /**
  * A period, inclusive of both dates, in which an official's unit, position and status did not change. `works` is false
@@ -65,7 +65,7 @@ function splitIntoPeriods(
     // The earliest posting also applies to any time before its start date.
     const posting = holding(postings, day) ?? postings[0]
     const status = holding(statuses, day)?.status ?? atWorkStatus
-    if (!posting || status === leftService) return []
+    if (!posting || status === leftServiceStatus) return []
     const {unitId, positionType, positionLevel} = posting
     const next = days[at + 1]
     return [
@@ -98,7 +98,7 @@ const postingsOf = (db: Reader, {personnelType, unitIds, directing}: StaffFilter
       query
         .where('official.unitId', 'in', unitIds)
         .where((where) =>
-          where.or([where('official.status', '<>', leftService), where('official.isElsewhere', '=', 1)]),
+          where.or([where('official.status', '<>', leftServiceStatus), where('official.isElsewhere', '=', 1)]),
         ),
     )
     .orderBy('officialPosting.validFrom')
@@ -161,14 +161,14 @@ export async function loadOfficialTenures(db: Reader, officialIds: readonly stri
         .whereRef('officialStatus.officialId', '=', 'official.id')
         .where('officialStatus.supersededAt', 'is', null)
         .where('officialStatus.pending', '<>', 1)
-        .where('officialStatus.status', '=', leftService)
+        .where('officialStatus.status', '=', leftServiceStatus)
         .as('leftOn'),
     )
     .where('official.id', 'in', officialIds)
     .execute()
   return new Map(
     rows.map(({id, status, unitName, since, leftOn}) => {
-      const serves = status !== leftService
+      const serves = status !== leftServiceStatus
       return [id, {unitName, since, serves, until: serves || leftOn === null ? null : addDays(leftOn, -1)}]
     }),
   )

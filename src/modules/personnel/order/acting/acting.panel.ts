@@ -18,7 +18,7 @@ type PanelSubject = {unitId: string} | {officialId: string}
  * Builds the panel of mandates for a unit or an official. All staff may see it, because acting appointments are
  * announced. A mandate from a secret order is shown only to users who may read that mandate or draft orders.
  */
-export async function actingPanel(
+export async function buildActingAppointmentsPanel(
   {db, clock}: Pick<Deps, 'db' | 'clock'>,
   {ability, actor}: Pick<Caller, 'ability' | 'actor'>,
   of: PanelSubject,

@@ -5,10 +5,10 @@ import {conflict, forbidden, type Keys, orNotFound} from '#lib'
 import {
   buildVocabulary,
   type Column,
+  type ColumnAllowedValues,
   formatRowPositions,
   type ImportTableDefinition,
   type ParsedTable,
-  type Vocabulary,
 } from '#lib/tables'
 import {addRowNote, hashQuestionKey, type ImportHandler, type ImportParameters} from '#services/imports'
 import {cleanText} from '#thai'
@@ -19,11 +19,11 @@ import {findUploaderOffice} from '../../workbook/office.ts'
 import {alternativePersonnelHeadings} from '../../workbook/officials-form.ts'
 import {
   positionLevelVocabulary,
-  positionTypeVocabulary,
-  splitTitleIfLevelMatches,
+  positionTypeAllowedValues,
+  splitLevelFromPositionTitle,
 } from '../../workbook/position-vocabulary.ts'
 import type {ImportUnit} from '../../workbook/unit-lookup.ts'
-import {buildUnitVocabularies, toImportUnits} from '../../workbook/unit-vocabulary.ts'
+import {buildUnitColumnAllowedValues, toImportUnits} from '../../workbook/unit-vocabulary.ts'
 import {validateOrderLines} from '../effect/effect.ts'
 import {
   buildOrderLineRows,
@@ -76,7 +76,7 @@ const beginsUnit = /(?<!\S)(?:สำนัก|สนง|ที่ทำการ
  * Splits a cell into office and position, in either order. If no keyword marks the position, the last line is taken as
  * the position.
  */
-function splitOfficeAndPosition(cell: string, unit: Vocabulary) {
+function splitOfficeAndPosition(cell: string, unit: ColumnAllowedValues) {
   const text = cell
     .split(/[\r\n/]/)
     .map(cleanText)
@@ -89,7 +89,7 @@ function splitOfficeAndPosition(cell: string, unit: Vocabulary) {
 }
 
 const splitTitle: NonNullable<ColumnSpec['split']> = (text, beside) => {
-  const parts = splitTitleIfLevelMatches(text, beside('toPositionLevel'))
+  const parts = splitLevelFromPositionTitle(text, beside('toPositionLevel'))
   return parts && {toPositionTitle: parts.title, toPositionLevel: parts.level}
 }
 
@@ -110,7 +110,7 @@ export function buildOrderAnnexImportFormat(
   {headings, required}: ListImportColumns<AnnexField>,
   units: readonly ImportUnit[],
 ): ImportTableDefinition<ParsedAnnexField> {
-  const {unit} = buildUnitVocabularies(units)
+  const {unit} = buildUnitColumnAllowedValues(units)
   const specs: Record<AnnexField, ColumnSpec> = {
     nationalId: {kind: 'nationalId', key: true, also: alternativePersonnelHeadings.nationalId},
     name: {
@@ -130,7 +130,7 @@ export function buildOrderAnnexImportFormat(
       ...('toPositionLevel' in headings && {split: splitTitle}),
     },
     toPositionNumber: {kind: 'code', ...newValueHeadings('เลข(?:ที่)?ตำแหน่ง|(?:ตำแหน่ง)?เลขที่')},
-    toPositionType: {kind: positionTypeVocabulary, ...newValueHeadings('ประเภท(?:ตำแหน่ง)?|ตำแหน่งประเภท')},
+    toPositionType: {kind: positionTypeAllowedValues, ...newValueHeadings('ประเภท(?:ตำแหน่ง)?|ตำแหน่งประเภท')},
     toPositionLevel: {
       kind: positionLevelVocabulary,
       within: 'toPositionType',

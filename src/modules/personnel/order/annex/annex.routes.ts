@@ -28,9 +28,9 @@ import {
 import {formatPositionName} from '../../official/official.ts'
 import {type UnitDirectory, unitDirectory} from '../../unit/unit-directory.ts'
 import {
+  buildListUploadPage,
   describeUnansweredQuestions,
   listUploadField,
-  listUploadPage,
   paginatePreviewRows,
   translateRowProblems,
 } from '../../workbook/list-import.page.ts'
@@ -69,7 +69,7 @@ function sendAnnexPage(
     back: orderPath(order.id),
   }
   const sent = files.map((file) => ({...file, href: `${action}/${file.id}`})).reverse()
-  return {...listUploadPage(place, columns, (field) => t(`annex.column.${field}`), form, t), sent}
+  return {...buildListUploadPage(place, columns, (field) => t(`annex.column.${field}`), form, t), sent}
 }
 
 /** The maximum number of row warnings listed in the confirmation dialog. */

@@ -12,7 +12,7 @@ import {buildOfficialEvent} from '../../official/official.actions.ts'
 import {lockOfficials} from '../../official/official-batch.store.ts'
 import {diffOfficialFields} from '../../official/official-correction.ts'
 import {officialHistoryTables} from '../../official/official-file.store.ts'
-import {leftService} from '../../official/official-status.ts'
+import {leftServiceStatus} from '../../official/official-status.ts'
 import {listOfficialIdsAndNames} from '../../official/signers.ts'
 import {buildMandateOrderCitation, createMandatesForOrderLines} from '../acting/acting.actions.ts'
 import {toOrderHeadingColumns, updateRecordedOrderNumber} from '../draft/draft.actions.ts'
@@ -44,7 +44,7 @@ import {encryptOrderScans} from '../secret-scans.ts'
 import {assertValidOrderSigner, hasValidOrderSigner, recordOrderSignature} from '../signer.actions.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 import {listMissingTransferDetails} from '../transfer/transfer.store.ts'
-import {isOrderBeingUndone, releaseOrderLineRowIds} from './correction.store.ts'
+import {isOrderBeingUndone, reassignSupersededRowIds} from './correction.store.ts'
 import {isOrderCorrectable, type OrderCorrectionReason} from './correction.ts'
 
 type Lines = readonly OrderLineTable[]
@@ -69,7 +69,7 @@ async function reapplyLines(tx: Tx, input: LineCorrection): Promise<OrderLinePro
     const resting = await findOrderLinesWithLaterChanges(tx.db, wrong)
     if (resting.length > 0) return resting
     await revertOrderLines(tx, wrong, reason)
-    await releaseOrderLineRowIds(tx.db, wrong)
+    await reassignSupersededRowIds(tx.db, wrong)
   }
   const problems = await validateCorrectedLines(tx, order, right)
   if (problems.length > 0) return problems
@@ -107,7 +107,7 @@ async function validateAsOfEffectiveDate({db}: Tx, order: OrderTable, lines: Lin
   const served = await loadDatedRowsInForce(db, officialHistoryTables.status, listOfficialIds(lines), addDays(on, -1))
   const asThen = (id: string, problem: Message): Message[] =>
     ['order.problem.leftService', 'order.problem.movedOut'].includes(problem.key) &&
-    served.get(id)?.status !== leftService
+    served.get(id)?.status !== leftServiceStatus
       ? []
       : [problem]
   return (await validateOrderLines(db, order, lines)).map((line) => ({

@@ -12,7 +12,7 @@ import {
 } from '../draft/draft.fields.ts'
 import {
   loadLineOfficialName,
-  orderPathAtLine,
+  orderPagePathShowingLine,
   registerOrderLineForms,
   requireOrderWithLine,
 } from '../line/line.routes.ts'
@@ -62,7 +62,7 @@ export function orderCorrectionRoutes(router: Routes, deps: Deps): void {
       grave: true,
     }),
     run: (tx, {id, line}, {reason}, {version}) => correctOrderLine(tx, deps, id, line.id, null, {reason, version}),
-    redirect: orderPathAtLine,
+    redirect: orderPagePathShowingLine,
     flash: 'order.said.lineRemoved',
   })
 }

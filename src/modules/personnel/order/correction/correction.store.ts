@@ -7,7 +7,7 @@ import type {OrderLineTable} from '../tables.ts'
  * Frees the IDs of personnel order lines so that the lines can be applied again after a correction. A line writes
  * personnel file rows under its own ID, so the superseded rows from the first application are given new IDs.
  */
-export async function releaseOrderLineRowIds(db: Writer, lines: readonly OrderLineTable[]): Promise<void> {
+export async function reassignSupersededRowIds(db: Writer, lines: readonly OrderLineTable[]): Promise<void> {
   await inBatches(
     lines.flatMap(({id, backId}) => [id, backId]),
     async (batch) => {

@@ -5,7 +5,7 @@ import {toIdentifierComparisonKey} from '#thai'
 import {loadValidEntriesByOfficial} from '../../entry/entry.store.ts'
 import {loadDatedRowsInForce} from '../../official/moment/moment.store.ts'
 import type {OfficialRow} from '../../official/official-row.ts'
-import {leftService, resolveOfficialStatus, suspendedStatus} from '../../official/official-status.ts'
+import {leftServiceStatus, resolveOfficialStatus, suspendedStatus} from '../../official/official-status.ts'
 import {
   fillOrderLinesFromPositions,
   linkOrderLinesToPositions,
@@ -24,7 +24,7 @@ async function loadServiceState(
 ) {
   const status = (await loadDatedRowsInForce(db, 'officialStatus', [row.id], '9999-12-31')).get(row.id)
   const line = status && (await orderLineById(db, String(status.id)))
-  const isOut = row.status === leftService
+  const isOut = row.status === leftServiceStatus
   const isOwn = earlier.includes(line?.orderId ?? '')
   const hasLeft = (isOut && !isOwn) || (row.retiresOn !== null && row.retiresOn <= orderedOn)
   const isThisSuspension = fromPaper && becomes === 'suspended' && !line
@@ -113,7 +113,7 @@ async function validatePlan(
   const add = (about: 'day' | 'file', key: string, values = {}) =>
     problems.push({about, message: {key: `order.problem.${key}`, values}})
   if ((action === 'suspend' || action === 'remove-pending') && (now.isAway || now.hasLeft))
-    add('file', 'notAtWork', {status: now.hasLeft && !row.isElsewhere ? leftService : resolveOfficialStatus(row)})
+    add('file', 'notAtWork', {status: now.hasLeft && !row.isElsewhere ? leftServiceStatus : resolveOfficialStatus(row)})
   const kinds = listHistoriesChangedByOrderLine(line)
   if (kinds.length > 0 && effectiveOn < row.enteredOn) add('day', 'beforeEntry', {day: row.enteredOn})
   // A change of pay alone may be backdated, because later salary rounds are then amended.
@@ -154,7 +154,7 @@ export async function findPayingOffice(db: Reader, officialId: string, day: stri
 export async function listAbsenteesWithoutCase(db: Reader, ids: readonly string[]): Promise<string[]> {
   const rows = [...(await officialsByIds(db, [...ids])).values()]
   return rows
-    .filter((row) => row.status !== leftService && row.absentSince !== null && row.absenceExcused !== 1)
+    .filter((row) => row.status !== leftServiceStatus && row.absentSince !== null && row.absenceExcused !== 1)
     .flatMap(({id, disciplinaryCaseOpenedOn}) => (disciplinaryCaseOpenedOn === null ? [id] : []))
 }
 

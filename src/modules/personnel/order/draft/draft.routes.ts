@@ -3,7 +3,7 @@ import {canSome, type Deps, type Translate} from '#core'
 import {forbidden} from '#lib'
 import {fullName} from '#thai'
 import {type Ctx, field, formGroup, type Routes, translatorFor} from '#web'
-import {leftService} from '../../official/official-status.ts'
+import {leftServiceStatus} from '../../official/official-status.ts'
 import {emptyOrderComplianceAnswers} from '../facts/facts.fields.ts'
 import {addFirstOfficialToOrder} from '../line/line.actions.ts'
 import {findOfficialForOrder} from '../line/line.store.ts'
@@ -125,6 +125,6 @@ async function loadInitialValues(ctx: Ctx, {db}: Deps) {
   if (!kind) return {}
   const row = typeof official === 'string' ? await findOfficialForOrder(db, ctx.state.caller.ability, official) : null
   if (!row) return {kind}
-  const does = kind === 'instate' && row.status === leftService ? 'duplicate.reinstatement' : `order.kind.${kind}`
+  const does = kind === 'instate' && row.status === leftServiceStatus ? 'duplicate.reinstatement' : `order.kind.${kind}`
   return {kind, subject: `${translatorFor(ctx)(does)} ${fullName(row)}`, official: row.id}
 }

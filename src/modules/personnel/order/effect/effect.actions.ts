@@ -8,7 +8,7 @@ import {endMandatesOfOfficials} from '#services/mandates'
 import {buildOfficialEvent} from '../../official/official.actions.ts'
 import {lockOfficials} from '../../official/official-batch.store.ts'
 import {diffOfficialFields} from '../../official/official-correction.ts'
-import {type DatedKind, officialHistoryTables} from '../../official/official-file.store.ts'
+import {type OfficialHistoryKind, officialHistoryTables} from '../../official/official-file.store.ts'
 import {
   type OfficialRow,
   recalculateOfficialColumns,
@@ -18,7 +18,7 @@ import {
 import {resolveOfficialStatus, servingElsewhereStatus, toStoredOfficialStatus} from '../../official/official-status.ts'
 import {updateOfficialRows} from '../../official/official-write.store.ts'
 import {archiveProbationAndAbsence} from '../../official/rule-subject/rule-subject.past.store.ts'
-import type {OfficialDatedRow} from '../../tables.ts'
+import type {OfficialHistoryRow} from '../../tables.ts'
 import {linkOrderLinesToPositions} from '../line/line.posts.store.ts'
 import {
   listOrderLines,
@@ -42,7 +42,7 @@ import {planDepartmentTransfers} from '../transfer/transfer.store.ts'
 import type {DepartmentTransfer} from '../transfer/transfer.ts'
 import {getOfficialValuesAfterOrderLine, validateOrderLines} from './effect.ts'
 import {undoOrder} from './effect.undo.actions.ts'
-import {findBackdatedPromotions, propagateBackdatedChanges, withPosting} from './late-rows.ts'
+import {applyPostingToOfficialRow, findBackdatedPromotions, propagateBackdatedChanges} from './late-rows.ts'
 
 /** Applies each order separately, so that one with problems does not hold up the others. */
 export const applyOrders: JobRunner = async (deps, {caller, signal}) => {
@@ -138,10 +138,10 @@ async function writeLineEffects(
   const onItsDay = lines.flatMap((line) => {
     const row = locked.get(line.officialId)
     if (!row) return []
-    const then = withPosting(row, promotions.get(line.id)?.eve)
+    const then = applyPostingToOfficialRow(row, promotions.get(line.id)?.eve)
     return {line, row, next: rowAfter(tx, order, line, then, transfers.get(line.id))}
   })
-  for (const kind of Object.keys(officialHistoryTables) as DatedKind[]) {
+  for (const kind of Object.keys(officialHistoryTables) as OfficialHistoryKind[]) {
     const ofKind = onItsDay.filter(({line}) => listHistoriesChangedByOrderLine(line).includes(kind))
     await insertMany(
       tx.db,
@@ -184,7 +184,7 @@ async function writeLineEffects(
 }
 
 /** The values that a dated row of this kind holds. */
-const valuesOfKind = (kind: DatedKind, row: OfficialRow): object => {
+const valuesOfKind = (kind: OfficialHistoryKind, row: OfficialRow): object => {
   if (kind === 'posting') return toPostingColumns(row, row.positionId)
   return kind === 'salary' ? {salary: row.salary} : toStoredOfficialStatus(resolveOfficialStatus(row))
 }
@@ -195,7 +195,7 @@ const datedRow = (
   officialId: string,
   validFrom: string | null,
   pending: number,
-): OfficialDatedRow => ({
+): OfficialHistoryRow => ({
   id,
   officialId,
   validFrom,

@@ -6,14 +6,20 @@ import type {Message} from '#lib'
 import type {Day} from '#thai'
 import {civilServant} from '../../official/official.ts'
 import type {OfficialRow, OfficialValues} from '../../official/official-row.ts'
-import {leftService, toStoredOfficialStatus} from '../../official/official-status.ts'
+import {leftServiceStatus, toStoredOfficialStatus} from '../../official/official-status.ts'
 import {isLevelOfPositionType} from '../../position/position-level.ts'
 import {validateActingOrderLines} from '../acting/acting.actions.ts'
 import {isSalaryAmendment} from '../increase/increase.ts'
 import {validateOrderLinePositions} from '../line/line.posts.store.ts'
 import {loadSalariesFromDate} from '../line/line.store.ts'
 import {pickValuesSetByOrderLine} from '../line-values.ts'
-import {type LatestStartDates, listOrderLines, loadLatestStartDates, officialsByIds, orderById} from '../order.store.ts'
+import {
+  type LatestOfficialHistoryStartDates,
+  listOrderLines,
+  loadLatestStartDates,
+  officialsByIds,
+  orderById,
+} from '../order.store.ts'
 import {
   appointmentOrderActions,
   grantsMandate,
@@ -153,7 +159,7 @@ async function obstaclesOf(db: Reader, order: OrderTable, lines: OrderLineTable[
   return [...resting, ...byLine(lines, [await actingValidator.problems(db, order, lines, people)])]
 }
 
-type OfficialState = {row: OfficialRow | undefined; latest: LatestStartDates; on: Day}
+type OfficialState = {row: OfficialRow | undefined; latest: LatestOfficialHistoryStartDates; on: Day}
 
 const isPay = ({action}: OrderLineTable) => action === 'salary' || action === 'promote'
 
@@ -169,9 +175,9 @@ function validateLine(line: OrderLineTable, {row, latest, on}: OfficialState): M
   const movesIn = line.action === 'move-in'
   // A salary increase earned in this province may take effect after the official has moved out.
   const mayBeGone = line.action === 'instate' || leftLater || (row.isElsewhere && (movesIn || line.action === 'salary'))
-  if (row.status === leftService && !mayBeGone)
+  if (row.status === leftServiceStatus && !mayBeGone)
     add(row.isElsewhere ? 'movedOut' : movesIn ? 'notMovedOut' : 'leftService')
-  if (movesIn && row.status !== leftService && latest.status) add('hereAlready')
+  if (movesIn && row.status !== leftServiceStatus && latest.status) add('hereAlready')
   if (line.action === 'move-out' && !line.otherOffice) add('officeMissing')
   // Without a new position number, the official would return to the old position, which someone else may now hold.
   if (movesIn && row.positionNumber !== null && line.toPositionNumber === null) add('postMissing')

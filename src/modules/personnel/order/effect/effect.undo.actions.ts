@@ -3,12 +3,16 @@
 
 import {inBatches, type Reader, readInBatches, type Tx} from '#core'
 import {pluckIds, readJson} from '#lib'
-import {markExternalEntriesStale} from '../../liaison/keying.store.ts'
+import {markOrderLinesForReentry} from '../../liaison/keying.store.ts'
 import {loadDatedRowsInForce} from '../../official/moment/moment.store.ts'
 import {buildOfficialEvent} from '../../official/official.actions.ts'
 import {lockOfficials} from '../../official/official-batch.store.ts'
 import {diffOfficialFields} from '../../official/official-correction.ts'
-import {type DatedKind, officialHistoryTables, supersedeDatedRows} from '../../official/official-file.store.ts'
+import {
+  type OfficialHistoryKind,
+  officialHistoryTables,
+  supersedeDatedRows,
+} from '../../official/official-file.store.ts'
 import {type OfficialRow, recalculateOfficialColumns} from '../../official/official-row.ts'
 import {updateOfficialRows} from '../../official/official-write.store.ts'
 import {supersedeProbationAndAbsence} from '../../official/rule-subject/rule-subject.past.store.ts'
@@ -19,7 +23,7 @@ import {findSupersededRenewals, undoRenewals} from '../renewal/renewal.actions.t
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 import {undoDepartmentTransfers} from '../transfer/transfer.actions.ts'
 
-const kinds = Object.keys(officialHistoryTables) as DatedKind[]
+const kinds = Object.keys(officialHistoryTables) as OfficialHistoryKind[]
 
 /**
  * Undoes an order and marks it as cancelled.
@@ -47,7 +51,7 @@ export async function undoOrder(tx: Tx, {id}: OrderTable, by: OrderTable): Promi
 export async function revertOrderLines(tx: Tx, lines: readonly OrderLineTable[], reason: string) {
   const ids = lines.map(({officialId}) => officialId)
   const locked = await lockOfficials(tx.db, ids)
-  await markExternalEntriesStale(tx.db, pluckIds(lines))
+  await markOrderLinesForReentry(tx.db, pluckIds(lines))
   await undoRenewals(tx, lines, reason, locked)
   await undoDepartmentTransfers(tx, lines, reason, locked)
   const passed = lines.filter(({action}) => action === 'probation-passed').map(({id}) => id)
@@ -57,7 +61,7 @@ export async function revertOrderLines(tx: Tx, lines: readonly OrderLineTable[],
     const rows = own.flatMap((line) => [line.id, line.backId])
     await supersedeDatedRows(tx.db, kind, [...rows, ...(await followingRows(tx.db, kind, own))], tx.now)
   }
-  const holding = new Map<DatedKind, Awaited<ReturnType<typeof loadDatedRowsInForce>>>()
+  const holding = new Map<OfficialHistoryKind, Awaited<ReturnType<typeof loadDatedRowsInForce>>>()
   for (const kind of kinds)
     holding.set(kind, await loadDatedRowsInForce(tx.db, officialHistoryTables[kind], ids, tx.today))
   const changes = lines.flatMap((line) => {
@@ -80,13 +84,13 @@ const restoredColumns = {
   ],
   salary: ['salary'],
   status: ['status', 'isElsewhere'],
-} as const satisfies Record<DatedKind, readonly (keyof OfficialRow)[]>
+} as const satisfies Record<OfficialHistoryKind, readonly (keyof OfficialRow)[]>
 
 function rowBefore(
   tx: Tx,
   line: OrderLineTable,
   row: OfficialRow,
-  holding: ReadonlyMap<DatedKind, Awaited<ReturnType<typeof loadDatedRowsInForce>>>,
+  holding: ReadonlyMap<OfficialHistoryKind, Awaited<ReturnType<typeof loadDatedRowsInForce>>>,
 ): OfficialRow {
   const values = listHistoriesChangedByOrderLine(line).flatMap((kind) => {
     const holds = holding.get(kind)?.get(row.id)
@@ -98,7 +102,11 @@ function rowBefore(
 }
 
 /** Lists the ids of the extra rows that backdated entries wrote for later dates. */
-async function followingRows(db: Reader, kind: DatedKind, lines: readonly OrderLineTable[]): Promise<string[]> {
+async function followingRows(
+  db: Reader,
+  kind: OfficialHistoryKind,
+  lines: readonly OrderLineTable[],
+): Promise<string[]> {
   const rows = await readInBatches(kind === 'status' ? [] : lines, (batch) =>
     db
       .selectFrom(officialHistoryTables[kind])
@@ -155,7 +163,7 @@ export async function findOrderLinesWithLaterChanges(
  * Finds each official's latest valid row of a kind, and returns the id of the order entry that caused it, or else the
  * row's own id.
  */
-async function latestRows(db: Reader, kind: DatedKind, ids: string[]): Promise<Map<string, string>> {
+async function latestRows(db: Reader, kind: OfficialHistoryKind, ids: string[]): Promise<Map<string, string>> {
   const rows = await readInBatches(ids, (batch) =>
     db
       .selectFrom(officialHistoryTables[kind])

@@ -5,13 +5,13 @@ import {newId} from '#lib'
 import {addDays, type Day, endOfTime} from '#thai'
 import {loadDatedRowsInForce} from '../../official/moment/moment.store.ts'
 import {type OfficialRow, recalculateOfficialColumns, toPostingColumns} from '../../official/official-row.ts'
-import type {OfficialDatedRow, PostingColumns} from '../../tables.ts'
+import type {OfficialHistoryRow, PostingColumns} from '../../tables.ts'
 import {parseIncreaseFigures} from '../increase/increase.ts'
 import {pickValuesSetByOrderLine} from '../line-values.ts'
 import type {OrderLineTable} from '../tables.ts'
 
 type Lines = readonly OrderLineTable[]
-type Posting = OfficialDatedRow & PostingColumns
+type Posting = OfficialHistoryRow & PostingColumns
 type Promotion = {eve: Posting; later: Posting[]}
 
 /**
@@ -39,7 +39,7 @@ export async function findBackdatedPromotions(db: Reader, lines: Lines, on: Day)
   return found
 }
 
-export const withPosting = (row: OfficialRow, posting: Posting | undefined): OfficialRow =>
+export const applyPostingToOfficialRow = (row: OfficialRow, posting: Posting | undefined): OfficialRow =>
   posting
     ? ({...row, ...toPostingColumns({...row, ...posting} as OfficialRow, posting.positionId)} as OfficialRow)
     : row
@@ -96,7 +96,7 @@ export async function propagateBackdatedChanges(
     const salary = (salariesNow.get(row.id) ?? next).salary as number | null
     const posting = postingsNow.get(row.id) as Posting | undefined
     if (salary === next.salary && !posting) return change
-    const today = withPosting({...next, salary}, posting)
+    const today = applyPostingToOfficialRow({...next, salary}, posting)
     return {...change, next: {...today, ...recalculateOfficialColumns(next, today)}}
   })
 }

@@ -4,7 +4,7 @@ import type {z} from 'zod'
 import type {Translate} from '#core'
 import {buildTranslatedOptions, field, type Input} from '#web'
 import {optionalChoice, optionalThaiDate, optionalWholeNumber, optionalYesNo} from '#web/fields'
-import {administrations} from '../../position/position.ts'
+import {administrationLevels} from '../../position/position.ts'
 import {orderAuthorities} from '../order.ts'
 
 const fact = <T>(name: string, widget: field.Widget, schema: z.ZodType<T>) =>
@@ -25,8 +25,8 @@ export const orderFactFields = {
 export const appointmentFactFields = {
   administration: fact(
     'administration',
-    radios(administrations, 'position.administration', 'order.fact.asRegistered'),
-    optionalChoice(administrations).optional(),
+    radios(administrationLevels, 'position.administration', 'order.fact.asRegistered'),
+    optionalChoice(administrationLevels).optional(),
   ),
   lowerLevel: fact('lowerLevel', yesOrNo, optionalYesNo().optional()),
   consent: fact('consent', yesOrNo, optionalYesNo()),

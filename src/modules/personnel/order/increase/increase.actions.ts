@@ -12,7 +12,7 @@ import {findReplacedSalaryOrder} from './increase.store.ts'
 import {
   type IncreaseFigures,
   type IncreaseTerms,
-  parseIncreaseTerms,
+  parseSalaryIncreaseTerms,
   salaryOrdersMemoWordingKey,
   salaryOrderWordingKey,
 } from './increase.ts'
@@ -80,7 +80,7 @@ export async function updateDraftOrderBudget(
   figures: Pick<IncreaseTerms, 'budget' | 'used' | 'funding'>,
 ) {
   const order = await orders.locked(tx, id, null)
-  const terms = JSON.stringify({...parseIncreaseTerms(order), ...figures})
+  const terms = JSON.stringify({...parseSalaryIncreaseTerms(order), ...figures})
   if (order.state === 'draft' && terms !== order.terms) await orders.change(tx, order, {terms})
 }
 

@@ -5,13 +5,13 @@ import {formatBaht, formatDay, formatMonth} from '#thai'
 import {formatPositionLevel} from '../../official/official.ts'
 import type {PostingColumns} from '../../tables.ts'
 import {formatOrderNumber} from '../order.ts'
-import {orderBlankDots} from '../paper/paper.text.ts'
+import {dottedBlankInOrder} from '../paper/paper.text.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 import {
   type IncreaseFigures,
   type MonthAmount,
   parseIncreaseFigures,
-  parseIncreaseTerms,
+  parseSalaryIncreaseTerms,
   sumMonthlyAmounts,
 } from './increase.ts'
 
@@ -95,13 +95,13 @@ export function buildIncreaseOrderContent(
     ...(parseIncreaseFigures(each.line) as IncreaseFigures),
     salary: Number(each.salary ?? 0),
   }))
-  const terms = parseIncreaseTerms(order)
+  const terms = parseSalaryIncreaseTerms(order)
   const all = (text: string) => markWithheld(salaryTotalsRedactionKey, text)
   const {calculated, raised, specialPay} = sumIncreaseFigures(people)
   const salaries = people.reduce((sum, {salary}) => sum + salary, 0)
   const isSpecial = order.kind === 'special-pay'
   const source = cited
-    ? ` ตามผลในคำสั่ง${cited.issuer} ที่ ${formatOrderNumber(cited) ?? orderBlankDots} เรื่อง ${cited.subject}`
+    ? ` ตามผลในคำสั่ง${cited.issuer} ที่ ${formatOrderNumber(cited) ?? dottedBlankInOrder} เรื่อง ${cited.subject}`
     : ''
   const special = `${order.correctsOrderId ? 'กำหนดค่าตอบแทนพิเศษใหม่' : 'ให้จ่ายค่าตอบแทนพิเศษ'} ${people.length} ราย${source}`
   const increases = people.map(rowOf)

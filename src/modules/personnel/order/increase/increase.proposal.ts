@@ -1,7 +1,13 @@
 // The single approval memorandum for a folder of salary orders. It gives the totals, and its annexes list the people.
 
 import type {Reader} from '#core'
-import {type DocumentBlock, documentCell, headingBlock, labelledBlocks, numericCell} from '#services/approvals'
+import {
+  buildLabelledDocumentBlocks,
+  type DocumentBlock,
+  documentCell,
+  headingBlock,
+  numericCell,
+} from '#services/approvals'
 import {buildBodyFromStandardWording} from '#services/documents'
 import {formatBaht, formatDay} from '#thai'
 import {loadOfficialNames} from '../../official/official-records.store.ts'
@@ -13,7 +19,7 @@ import {
   type IncreaseTerms,
   isSalaryAmendment,
   parseIncreaseFigures,
-  parseIncreaseTerms,
+  parseSalaryIncreaseTerms,
   salaryOrdersMemoWordingKey,
   sumMonthlyAmounts,
 } from './increase.ts'
@@ -35,7 +41,7 @@ async function readOrder(db: Reader, order: OrderTable, formatName: FormatName) 
     name: formatName(line.officialId, names.get(line.officialId) ?? ''),
     salary: line.toSalary,
   }))
-  return {...order, ...(parseIncreaseTerms(order) as IncreaseTerms), people}
+  return {...order, ...(parseSalaryIncreaseTerms(order) as IncreaseTerms), people}
 }
 
 type OrderWithPeople = Awaited<ReturnType<typeof readOrder>>
@@ -137,11 +143,11 @@ export async function buildSalaryOrdersApprovalMemo(db: Reader, folder: readonly
     unitId: first.unitId,
     shipped: defaultWording,
     required: {
-      ข้อเท็จจริง: labelledBlocks(payRestrictedMemoHeadings[0], factsOf(orders)),
-      วงเงิน: labelledBlocks(payRestrictedMemoHeadings[1], budgetOf(orders)),
-      การกลั่นกรอง: labelledBlocks('การกลั่นกรอง', orders.at(-1)?.screening ?? null),
-      ข้อกฎหมาย: labelledBlocks('ข้อกฎหมาย', cites),
-      ข้อควรตรวจสอบ: labelledBlocks('ข้อควรตรวจสอบก่อนลงนาม', distinct(orders.map(({warnings}) => warnings))),
+      ข้อเท็จจริง: buildLabelledDocumentBlocks(payRestrictedMemoHeadings[0], factsOf(orders)),
+      วงเงิน: buildLabelledDocumentBlocks(payRestrictedMemoHeadings[1], budgetOf(orders)),
+      การกลั่นกรอง: buildLabelledDocumentBlocks('การกลั่นกรอง', orders.at(-1)?.screening ?? null),
+      ข้อกฎหมาย: buildLabelledDocumentBlocks('ข้อกฎหมาย', cites),
+      ข้อควรตรวจสอบ: buildLabelledDocumentBlocks('ข้อควรตรวจสอบก่อนลงนาม', distinct(orders.map(({warnings}) => warnings))),
     },
     optional: {จังหวัด: first.issuer, เรื่อง: subject},
   })

@@ -1,7 +1,7 @@
 import type {Reader} from '#core'
 import {listOrderLines} from '../order.store.ts'
 import type {OrderTable} from '../tables.ts'
-import {parseIncreaseTerms} from './increase.ts'
+import {parseSalaryIncreaseTerms} from './increase.ts'
 
 type Draft = Pick<OrderTable, 'kind' | 'effectiveOn' | 'correctsOrderId'> & {poolId: string; salaryRoundId: string}
 
@@ -20,7 +20,8 @@ export async function findReplacedSalaryOrder(db: Reader, draft: Draft, official
     .orderBy('id', 'desc')
     .execute()
   for (const order of earlier) {
-    if (order.correctsOrderId !== draft.correctsOrderId || parseIncreaseTerms(order)?.poolId !== draft.poolId) continue
+    if (order.correctsOrderId !== draft.correctsOrderId || parseSalaryIncreaseTerms(order)?.poolId !== draft.poolId)
+      continue
     if ((await listOrderLines(db, order.id)).some(({officialId}) => officialIds.has(officialId))) return order
   }
   return undefined

@@ -62,7 +62,7 @@ export type IncreaseTerms = {
   arrearsUntil: Day | null
 }
 
-export const parseIncreaseTerms = ({terms}: OrderTable): IncreaseTerms | null => readJson<IncreaseTerms>(terms)
+export const parseSalaryIncreaseTerms = ({terms}: OrderTable): IncreaseTerms | null => readJson<IncreaseTerms>(terms)
 
 /** The functions that the salary round module provides for its orders. */
 export type SalaryRoundHooks = {
@@ -102,7 +102,7 @@ export const isZeroIncreaseLine = (line: Pick<OrderLineTable, 'details'>): boole
 
 /** Whether an order amends an earlier order of its salary round, replacing the results of only the people it lists. */
 export const isSalaryAmendment = (order: OrderTable): boolean =>
-  order.salaryRoundId !== null && Boolean(order.correctsOrderId ?? parseIncreaseTerms(order)?.arrearsUntil)
+  order.salaryRoundId !== null && Boolean(order.correctsOrderId ?? parseSalaryIncreaseTerms(order)?.arrearsUntil)
 
 /**
  * Rejects manual edits to a salary round's order, because only the round can check the budget.

@@ -1,13 +1,13 @@
 // Form fields for an order entry. Acting orders and contract renewals have their own sets of fields.
 
 import {approverOffices} from '#core'
-import {field, type Input, type Option, plainOptions} from '#web'
+import {field, type Input, type Option, toUntranslatedOptions} from '#web'
 import {
   buildFieldError,
   multipleChoiceSchema,
+  optionalCheckboxValuesSchema,
   optionalChoice,
   optionalIdentifierNumber,
-  optionalTickedValues,
 } from '#web/fields'
 import {isLevelOfPositionType, positionLevels, positionTypes} from '../../position/position-level.ts'
 import {appointmentFactFields, resignationFactFields} from '../facts/facts.fields.ts'
@@ -18,7 +18,7 @@ const officialId = field.reference({label: 'order.line.official'})
 const optional = (name: string) => ({label: `order.line.${name}`, optional: true}) as const
 const belonging = (name: string) => field.text(200, {...optional(name), help: 'order.line.belongingHelp'})
 const oneOf = <V extends string>(name: string, values: readonly V[]) =>
-  field.custom({kind: 'select', ...optional(name), options: plainOptions(values)}, optionalChoice(values))
+  field.custom({kind: 'select', ...optional(name), options: toUntranslatedOptions(values)}, optionalChoice(values))
 
 export const orderLineFields = {
   officialId,
@@ -90,7 +90,7 @@ export const buildActingOrderLineFields = (matters: readonly string[]) => ({
   untilOn: field.date({label: 'order.acting.untilOn', help: 'order.acting.untilHelp', optional: true}),
   matters: field.custom({kind: 'checkboxes', ...mandate('matters'), optional: true}, multipleChoiceSchema(matters)),
   limit: field.money({}, {...mandate('limit'), optional: true}),
-  agencies: field.custom({kind: 'checkboxes', ...mandate('agencies'), optional: true}, optionalTickedValues()),
+  agencies: field.custom({kind: 'checkboxes', ...mandate('agencies'), optional: true}, optionalCheckboxValuesSchema()),
   consent: appointmentFactFields.consent,
 })
 

@@ -3,7 +3,7 @@ import {type Reader, readInBatches} from '#core'
 import type {Message} from '#lib'
 import {type Day, toIdentifierComparisonKey} from '#thai'
 import type {OfficialRow} from '../../official/official-row.ts'
-import {leftService} from '../../official/official-status.ts'
+import {leftServiceStatus} from '../../official/official-status.ts'
 import {loadPositionHoldings} from '../../position/position.store.ts'
 import {loadPositionCandidates, pickMatchingPosition} from '../../position/position-link.store.ts'
 import {listPositionNumberSpellings} from '../../position/position-link.ts'
@@ -128,7 +128,7 @@ async function findUnavailablePositions(
   const leaving = new Set(lines.filter(vacatesPosition).map(({officialId}) => officialId))
   for (const id of await listOfficialsVacatingByOrder(db, holders, on)) leaving.add(id)
   for (const [id, {retiresOn, status}] of await officialsByIds(db, holders))
-    if (status === leftService || (retiresOn !== null && retiresOn <= on)) leaving.add(id)
+    if (status === leftServiceStatus || (retiresOn !== null && retiresOn <= on)) leaving.add(id)
   for (const {id, officialId, toPositionId} of lines) {
     const post = posts.get(toPositionId ?? '')
     if (!post) continue

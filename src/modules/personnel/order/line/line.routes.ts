@@ -10,7 +10,7 @@ import {
   areUnusualValuesConfirmed,
   hideUnneededConfirmation,
   isBrowserSubmission,
-  unusualConfirmationFields,
+  unusualValueConfirmationFields,
 } from '../../official/unusual.ts'
 import {parseGrantedAuthority, toMandateKind} from '../acting/acting.ts'
 import type {OrderCorrectionReason} from '../correction/correction.ts'
@@ -47,7 +47,7 @@ export function orderLineRoutes(router: Routes, deps: Deps): void {
     postTo: `${orderPath(':id')}/lines/:line/removal`,
     load: (ctx: Ctx) => requireOrderWithLine(ctx, deps),
     run: (tx, {id, line}) => removeOrderLine(tx, id, line.id),
-    redirect: orderPathAtLine,
+    redirect: orderPagePathShowingLine,
     flash: 'order.said.lineRemoved',
   })
 }
@@ -59,7 +59,7 @@ export async function requireOrderWithLine(ctx: Ctx, deps: Deps) {
 }
 
 /** Returns the URL of the order's page, at the part of a long list that contains the entry. */
-export const orderPathAtLine = (_: unknown, {id, line}: OrderWithLine): string =>
+export const orderPagePathShowingLine = (_: unknown, {id, line}: OrderWithLine): string =>
   line && line.place > orderLinesPerPage ? `${orderPath(id)}?after=${line.place - 1}` : orderPath(id)
 
 export async function loadLineOfficialName({db}: Deps, {officialId}: OrderLineTable): Promise<string> {
@@ -93,7 +93,7 @@ export function registerOrderLineForms(
       requireOpen,
       fields: {
         ...allOrderLineFields,
-        ...unusualConfirmationFields,
+        ...unusualValueConfirmationFields,
         reason: field.asRemovableField(orderCorrectionReason),
       },
       adapt: ({fields}) => ({
@@ -124,7 +124,7 @@ export function registerOrderLineForms(
       check: validateLineTypeAndLevel,
       run: async (tx, order, {reason}, {version, ctx}) =>
         write(tx, order, await lineInput(tx, deps, order, ctx), {reason: reason ?? '', version}),
-      redirect: orderPathAtLine,
+      redirect: orderPagePathShowingLine,
       flash: isNew ? 'order.said.lineAdded' : 'order.said.lineChanged',
     })
 }

@@ -5,8 +5,8 @@ import {type Day, fullName} from '#thai'
 import {searchCorrectableOfficials} from '../../official/list/list.read.ts'
 import {findVisibleOfficial} from '../../official/official-file.store.ts'
 import type {OfficialRow} from '../../official/official-row.ts'
-import {leftService} from '../../official/official-status.ts'
-import type {OfficialDatedRow} from '../../tables.ts'
+import {leftServiceStatus} from '../../official/official-status.ts'
+import type {OfficialHistoryRow} from '../../tables.ts'
 import {unitDirectory} from '../../unit/unit-directory.ts'
 import {activeOrderStates, appointmentOrderActions} from '../order.ts'
 import type {OrderLineTable} from '../tables.ts'
@@ -37,7 +37,7 @@ export async function loadOrderLineOptions({db}: Deps, ability: Ability, q: stri
 }
 
 /** Whether an order wrote a dated row. Such a row has, or refers to, an id of the order's entry. */
-export const isWrittenByOrder = async (db: Reader, {id, officialId, lineId}: OfficialDatedRow): Promise<boolean> =>
+export const isWrittenByOrder = async (db: Reader, {id, officialId, lineId}: OfficialHistoryRow): Promise<boolean> =>
   Boolean(
     lineId ??
       (await db
@@ -135,7 +135,7 @@ export async function listExpectedDepartures(
   return officials.flatMap(({id: officialId, status, retiresOn}): ExpectedDeparture | [] => {
     const latest = statuses.findLast((row) => row.officialId === officialId)
     const own = lines.filter((line) => line.officialId === officialId)
-    const isOut = (latest?.status ?? status) === leftService
+    const isOut = (latest?.status ?? status) === leftServiceStatus
     const line = own.find(({effectiveOn, state}) =>
       isOut ? effectiveOn === latest?.validFrom : state !== 'applied' || effectiveOn > today,
     )

@@ -4,9 +4,9 @@ import type {Reader, Translate} from '#core'
 import {invalid, type Message, pluckIds} from '#lib'
 import {findExpectedLeaverIds} from '../../departure/departure.store.ts'
 import type {OfficialRow} from '../../official/official-row.ts'
-import {leftService} from '../../official/official-status.ts'
+import {leftServiceStatus} from '../../official/official-status.ts'
 import {loadOverseers} from '../../official/overseer.store.ts'
-import {findUnusualOfficialValues, withConfirmationRequest} from '../../official/unusual.ts'
+import {appendUnusualValuesConfirmation, findUnusualOfficialValues} from '../../official/unusual.ts'
 import {mapUnitsToDepartments} from '../../position/department.ts'
 import {departmentPositionKey, listPositionNumberHolders} from '../../position/shared-post.store.ts'
 import {allUnits} from '../../unit/unit.store.ts'
@@ -59,7 +59,7 @@ export async function assertPlausibleOrderLine(
       field: 'toPositionLevel',
       message,
     }))
-    const problems = [...impossible, ...withConfirmationRequest(unusual)]
+    const problems = [...impossible, ...appendUnusualValuesConfirmation(unusual)]
     if (problems.length > 0) throw invalid(problems)
   }
 }
@@ -95,7 +95,7 @@ export async function listOrderLineWarnings(db: Reader, order: OrderTable, lines
       line.action === 'move-in' &&
       order.appliedAt === null &&
       !undoesAnotherOrder(order.kind) &&
-      before.status !== leftService
+      before.status !== leftServiceStatus
     )
       messages.push({key: 'order.wasElsewhere'})
     const role = atStake(before, after)

@@ -1,7 +1,7 @@
 // The orders about an official, shown in the personnel file to users who may read the official's service history.
 import {type Ability, can, type Reader, type Translate} from '#core'
 import type {Panel} from '#web'
-import {endOfDay, type RegisterMoment} from '../../entry/entry.ts'
+import {type AsOfAndKnownDates, endOfDay} from '../../entry/entry.ts'
 import type {OfficialRow} from '../../official/official-row.ts'
 import {formatOrderNumber, isCrossProvinceMove, orderPath, orderStatusBadge} from '../order.ts'
 import {findReinstatementIds, formatOrderKind} from '../reinstatement.ts'
@@ -71,7 +71,7 @@ export const mapOrderCitationsByRow = (orders: readonly PersonnelFileOrder[], t:
  * Maps each dated row's id to the number of the applied order that wrote it, or to the order's subject if it has no
  * number.
  */
-export const mapOrderNumbersByRow = (orders: readonly PersonnelFileOrder[]) =>
+export const orderNumbersByHistoryRow = (orders: readonly PersonnelFileOrder[]) =>
   byRow(
     orders.filter(({order}) => order.state === 'applied'),
     (order) => formatOrderNumber(order) ?? order.subject,
@@ -84,7 +84,7 @@ export const mapOrderNumbersByRow = (orders: readonly PersonnelFileOrder[]) =>
 export const listStandaloneOrderEvents = (
   orders: readonly PersonnelFileOrder[],
   wrote: (id: string) => boolean,
-  {moment, t}: {moment: RegisterMoment | null; t: Translate},
+  {moment, t}: {moment: AsOfAndKnownDates | null; t: Translate},
 ) =>
   orders
     .filter(({order}) => !wrote(order.lineId) && !wrote(order.backId))
@@ -98,5 +98,5 @@ export const listStandaloneOrderEvents = (
       quiet: order.state === 'cancelled' ? t('order.state.cancelled') : null,
     }))
 
-const wasApplied = ({state, appliedAt, effectiveOn}: IssuedOrder, {asOf, knownOn}: RegisterMoment): boolean =>
+const wasApplied = ({state, appliedAt, effectiveOn}: IssuedOrder, {asOf, knownOn}: AsOfAndKnownDates): boolean =>
   state === 'applied' && effectiveOn <= asOf && (knownOn === null || (appliedAt ?? '') < endOfDay(knownOn))

@@ -5,7 +5,7 @@ import {
   applyListSortAndGrouping,
   buildSortedOrGroupedExport,
   listRoutes,
-  type Sheet,
+  type SpreadsheetExport,
   splitRowsIntoBatches,
 } from '#services/lists'
 import {fullName} from '#thai'
@@ -154,7 +154,7 @@ const columns = [
 ] as const
 
 /** The list of orders as a workbook, with the same rows in the same order as on the page. */
-async function sheetOf(ctx: Ctx, {db}: Deps): Promise<Sheet> {
+async function sheetOf(ctx: Ctx, {db}: Deps): Promise<SpreadsheetExport> {
   const ability = requireOrderReader(ctx)
   // the province, under which the export is recorded in the trail
   const [unitId = ''] = (await unitDirectory(db)).keys()

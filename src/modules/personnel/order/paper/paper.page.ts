@@ -6,6 +6,7 @@ import {findOfficeHolderOn, listRecordDecisions} from '#services/approvals'
 import {
   applyWording,
   type BuiltDocument,
+  type DocumentAuthorGuard,
   type DocumentTemplate,
   type DocumentViewAndModel,
   findSignedOriginal,
@@ -13,7 +14,6 @@ import {
   loadBodyWithCustomWording,
   markWithheld,
   type NamedEntity,
-  type RequireAuthor,
   redactModelPassages,
   toDocumentView,
   unarchivedDocumentsQuery,
@@ -32,7 +32,7 @@ import {
   nationalIdPlaceholderKey,
   salaryTotalsRedactionKey,
 } from '../increase/increase.paper.ts'
-import {parseIncreaseTerms} from '../increase/increase.ts'
+import {parseSalaryIncreaseTerms} from '../increase/increase.ts'
 import {formatOrderLineWarning, listOrderLineWarnings} from '../line/line.warnings.ts'
 import {buildCurrentOrderLineTerms, readSubmittedOrderLineTerms} from '../line-terms.ts'
 import {listOrderLines, officialsByIds, orderById, orders} from '../order.store.ts'
@@ -87,7 +87,7 @@ export async function revealOrderNationalIds({db, keys}: Deps, order: OrderTable
   )
 }
 
-export const requireOrderAuthor: RequireAuthor = async (_, db, caller, id) => {
+export const requireOrderAuthor: DocumentAuthorGuard = async (_, db, caller, id) => {
   const order = await orders.require(db, caller.ability, id, 'draft')
   if (order.origin !== 'own' || isDisciplinaryOrderKind(order.kind)) throw notFound()
   const seesPay = await loadOrderPayVisibility(db, order, caller)
@@ -239,7 +239,7 @@ async function readContent(db: Reader, order: OrderTable, {deps, on}: RenderOpti
   const named = (kind: string, names: Map<string, string>): NamedEntity[] =>
     [...names].map(([id, name]) => ({kind, id, name}))
   const cited =
-    order.kind === 'special-pay' ? await orderById(db, parseIncreaseTerms(order)?.waitsFor[0] ?? '') : undefined
+    order.kind === 'special-pay' ? await orderById(db, parseSalaryIncreaseTerms(order)?.waitsFor[0] ?? '') : undefined
   const {text, ...figures} = order.salaryRoundId
     ? buildIncreaseOrderContent(order, people, cited)
     : {text: null, increases: []}

@@ -13,7 +13,7 @@ import {
 } from '../order.ts'
 import {parseRenewalDetails} from '../renewal/renewal.ts'
 import type {OrderLineTable} from '../tables.ts'
-import {joinOrderPhrases, orderBlankDots} from './paper.text.ts'
+import {dottedBlankInOrder, joinOrderPhrases} from './paper.text.ts'
 
 /**
  * An official as printed in an order. `posting`, `salary` and `oldUnit` are those of the day before the order takes
@@ -109,7 +109,7 @@ export function buildOrderSentenceValues(people: PrintedOrderPerson[]) {
   const isOnProbation = people.every(({isReinstated, personnelType}) => !isReinstated && personnelType === civilServant)
   const common = {การดำเนินการ: distinct(people.map(verbOf)), probation: isOnProbation ? 'โดยให้ทดลองปฏิบัติหน้าที่ราชการ' : ''}
   const [first, second] = people
-  if (!first) return {...common, บุคคล: ` ${orderBlankDots}`, รายละเอียด: ''}
+  if (!first) return {...common, บุคคล: ` ${dottedBlankInOrder}`, รายละเอียด: ''}
   if (!second)
     return {
       ...common,

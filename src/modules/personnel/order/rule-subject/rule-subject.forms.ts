@@ -1,6 +1,6 @@
 import {can, type Reader, rowById} from '#core'
 import type {FormToFixBreach, FormToFixBreachContext, RuleSubject} from '#core/rules'
-import {decisionPath, findOpenDecision, findSignatureForm} from '#services/approvals'
+import {decisionPath, findOpenDecision, findPendingSignatureForm} from '#services/approvals'
 import {isOrderCorrectable, orderCorrectionPath} from '../correction/correction.ts'
 import {orderLinePath, orderPath} from '../order.ts'
 import type {OrderTable} from '../tables.ts'
@@ -48,6 +48,6 @@ export const findFormToFixOrderLineBreach: RuleSubject['mend'] = async (id, fact
 export async function findNextOrderIssuingForm(id: string, context: FormToFixBreachContext): Promise<FormToFixBreach> {
   const {state, folderId} = (await rowById(context.deps.db, 'personnelOrder', id)) ?? {}
   if (state === 'draft') return `${orderPath(id)}/proposal`
-  if (state === 'proposed') return findSignatureForm('Order', folderId ?? id, context)
+  if (state === 'proposed') return findPendingSignatureForm('Order', folderId ?? id, context)
   return state === 'approved' ? `${orderPath(id)}/issue` : null
 }

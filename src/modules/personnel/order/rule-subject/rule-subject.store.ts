@@ -4,7 +4,7 @@ import {
   type Ability,
   inBatches,
   type Reader,
-  type RecordBatch,
+  type RecordBatchSelector,
   type RecordedEvent,
   readBatch,
   readInBatches,
@@ -13,7 +13,7 @@ import {
 import {readFilteredBatch} from '#core/rules'
 import {pluckIds} from '#lib'
 import type {Day} from '#thai'
-import {leftService} from '../../official/official-status.ts'
+import {leftServiceStatus} from '../../official/official-status.ts'
 import {activeOrderStates, appointmentOrderActions, type OrderAction, resignationOrderActions} from '../order.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 import type {OrderLineRuleInput} from './rule-subject-line.ts'
@@ -32,10 +32,10 @@ const selectLinesByAction = (db: Reader, actions: readonly OrderAction[]) =>
 export async function loadOrderLinesForRuleCheck(
   db: Reader,
   actions: readonly OrderAction[],
-  which: RecordBatch,
+  which: RecordBatchSelector,
   on: Day | null,
 ): Promise<OrderLineForRules[]> {
-  const read = (batch: RecordBatch) => readBatch(selectLinesByAction(db, actions), 'id', batch)
+  const read = (batch: RecordBatchSelector) => readBatch(selectLinesByAction(db, actions), 'id', batch)
   if (!('ids' in which)) return readFilteredBatch(which, read, (rows) => withOrders(db, rows, on))
   const found: OrderLineForRules[] = []
   await inBatches(which.ids, async (ids) => {
@@ -63,7 +63,7 @@ async function withOrders(db: Reader, lines: OrderLineTable[], on: Day | null): 
     const before = {
       positionType: posting?.positionType ?? null,
       positionLevel: posting?.positionLevel ?? null,
-      hadLeft: status?.status === leftService,
+      hadLeft: status?.status === leftServiceStatus,
     }
     const administration = line.administration ?? latestBefore(post, '', effectiveOn, true)?.administration ?? null
     return [{...line, ...person, unitId, effectiveOn, orderedBy, orderedOn, delegationCited, before, administration}]
@@ -235,7 +235,7 @@ async function undoneOn(db: Reader, orders: readonly OrderTable[]): Promise<Map<
  * Lists the lines of personnel orders that were corrected or cancelled with effect after the given date. `day` is the
  * date from which compliance rules no longer check each line.
  */
-export const listUndoneOrderLines = (db: Reader, actions: readonly OrderAction[], after: Day) =>
+export const listCorrectedOrCancelledLines = (db: Reader, actions: readonly OrderAction[], after: Day) =>
   db
     .selectFrom('personnelOrder as undoing')
     .innerJoin('personnelOrderLine as line', 'line.orderId', 'undoing.correctsOrderId')

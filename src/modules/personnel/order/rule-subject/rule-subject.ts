@@ -7,7 +7,7 @@ import {formatOrderKind} from '../reinstatement.ts'
 import {findFormToFixOrderLineBreach} from './rule-subject.forms.ts'
 import {
   createOrderLineRecheckFinder,
-  listUndoneOrderLines,
+  listCorrectedOrCancelledLines,
   loadOrderLinesForRuleCheck,
   type OrderLineForRules,
   selectRuleCheckedLineIds,
@@ -90,7 +90,7 @@ const lineRuleSubject = (
     const lines = await loadOrderLinesForRuleCheck(db, actions, which, on)
     return lines.map((line) => ({id: line.id, label: labelOf(line), unitId: line.unitId, facts: factsOf(line)}))
   },
-  turningDays: (db, after) => listUndoneOrderLines(db, actions, after),
+  turningDays: (db, after) => listCorrectedOrCancelledLines(db, actions, after),
   mend: findFormToFixOrderLineBreach,
   within: (db, {subject: page, id}) =>
     page in pages ? selectRuleCheckedLineIds(db, pages[page] ?? 'orderId', id) : null,

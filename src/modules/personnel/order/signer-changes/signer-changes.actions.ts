@@ -10,7 +10,7 @@ import {findApprovalAwaitingCorrection, findSignerChangesBlocker} from './signer
 const t = translator('th')
 
 /** Returns an order that was signed on paper to a draft, so that the usual forms can correct it. @throws Refusal conflict */
-export async function beginSignerChanges(tx: Tx, id: string): Promise<void> {
+export async function reopenOrderForSignerChanges(tx: Tx, id: string): Promise<void> {
   const order = await orders.lockForUpdate(tx, id, 'draft', null)
   const obstacle = await findSignerChangesBlocker(tx.db, order)
   if (obstacle) throw conflict(obstacle)

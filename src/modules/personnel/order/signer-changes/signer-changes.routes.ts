@@ -5,7 +5,7 @@ import type {Routes} from '#web'
 import {orderPath} from '../order.ts'
 import {orderForms} from '../order-forms.ts'
 import {orderDocumentTemplate} from '../paper/paper.page.ts'
-import {beginSignerChanges, completeSignerChanges} from './signer-changes.actions.ts'
+import {completeSignerChanges, reopenOrderForSignerChanges} from './signer-changes.actions.ts'
 import {
   findApprovalAwaitingCorrection,
   findSignerChangesBlocker,
@@ -21,7 +21,7 @@ export function signerChangesRoutes(router: Routes, deps: Deps): void {
       const obstacle = await findSignerChangesBlocker(deps.db, order)
       if (obstacle) throw conflict(obstacle)
     },
-    run: (tx, {id}) => beginSignerChanges(tx, id),
+    run: (tx, {id}) => reopenOrderForSignerChanges(tx, id),
   })
   form('signerChangesCompletion', {
     path: signerChangesCompletionPath(':id'),

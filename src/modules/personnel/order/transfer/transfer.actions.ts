@@ -4,7 +4,7 @@ import {buildNewEntryRow} from '../../entry/entry-batch.actions.ts'
 import {buildEntryEvent, toEntryEventFields} from '../../entry/entry-event.ts'
 import type {OfficialRow} from '../../official/official-row.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
-import {listAffiliationsWrittenByLines} from './transfer.store.ts'
+import {listAffiliationsFromOrderLines} from './transfer.store.ts'
 import type {DepartmentTransfer} from './transfer.ts'
 
 const kind = 'belonging'
@@ -39,7 +39,7 @@ export async function undoDepartmentTransfers(
   reason: string,
   people: ReadonlyMap<string, OfficialRow>,
 ): Promise<void> {
-  for (const entry of await listAffiliationsWrittenByLines(tx.db, lines)) {
+  for (const entry of await listAffiliationsFromOrderLines(tx.db, lines)) {
     await supersedeEntry(tx.db, entry.id, {at: tx.now, name: tx.actor.name, removed: {reason}})
     const unitId = people.get(entry.officialId)?.unitId ?? null
     tx.record({...buildEntryEvent('removed', entry, unitId), before: toEntryEventFields(entry), reason})

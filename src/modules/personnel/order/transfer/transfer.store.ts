@@ -119,7 +119,7 @@ export async function listMissingTransferDetails(
 /**
  * Loads the valid `belonging` file entries that these order entries wrote. Each has its order entry's id as `entryId`.
  */
-export async function listAffiliationsWrittenByLines(db: Reader, lines: Lines) {
+export async function listAffiliationsFromOrderLines(db: Reader, lines: Lines) {
   const entries = await belongingsOf(db, appointing(lines))
   return lines.flatMap(({id, officialId}) => entries.get(officialId)?.find(({entryId}) => entryId === id) ?? [])
 }
@@ -133,7 +133,7 @@ export async function loadAffiliationsAfterOrder(
   return order.appliedAt === null
     ? new Map([...(await planDepartmentTransfers(db, order, lines))].map(([id, {to}]) => [id, to]))
     : new Map(
-        (await listAffiliationsWrittenByLines(db, lines)).map(({entryId, details}) => [
+        (await listAffiliationsFromOrderLines(db, lines)).map(({entryId, details}) => [
           entryId,
           resolveAffiliation(details),
         ]),

@@ -1,7 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import {fetchPageText} from '../../../../support/answers.ts'
 import {setUpEngagementWithLedger} from '../../../../support/audit/analysis.ts'
-import {postAccepted} from '../../../../support/audit/audit-plans.ts'
+import {postAndAssertAccepted} from '../../../../support/audit/audit-plans.ts'
 import type {TestLedgerRow} from '../../../../support/audit/ledgers.ts'
 import {onceOf} from '../../../../support/database.ts'
 
@@ -18,7 +18,7 @@ const contract = (project: number, amount: number, referencePrice: number) => ({
 async function tested(t: ExecutionContext, rows: TestLedgerRow[]) {
   const {auditor, run, read} = await setUpEngagementWithLedger(t, 'contracts', rows)
   const result = await run('aboveReference')
-  const drafted = async () => `${await postAccepted(t, auditor, `${result}/findings`, {hit: 'all'})}/print`
+  const drafted = async () => `${await postAndAssertAccepted(t, auditor, `${result}/findings`, {hit: 'all'})}/print`
   return {auditor, read, result, drafted}
 }
 
@@ -48,7 +48,7 @@ onceOf(test)(
     const {auditor, read, result, drafted} = await tested(t, rows)
     const {hits} = await read(auditor, result)
     const {href} = hits[0].explain
-    await postAccepted(t, auditor, href, {
+    await postAndAssertAccepted(t, auditor, href, {
       reason: 'อนุมัติแล้ว',
       hits: (await read(auditor, href)).form.fields.hits.options[0].value,
     })
@@ -70,7 +70,7 @@ onceOf(test)(
     t.notRegex(list, /600,000/)
     const text = await fetchPageText(
       auditor,
-      `${await postAccepted(t, auditor, `${result}/findings`, {hit: 'all'})}/print`,
+      `${await postAndAssertAccepted(t, auditor, `${result}/findings`, {hit: 'all'})}/print`,
     )
     t.regex(text, /68110000001\s*2 มี.ค. 2569 \/ [^/]*ริมโขง[^/]*\/ จ้างก่อสร้าง[^/]*\/ กองช่าง\s*600,000/)
   },

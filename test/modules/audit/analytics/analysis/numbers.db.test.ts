@@ -2,7 +2,7 @@ import test from 'ava'
 import fc from 'fast-check'
 import type {AnalysisParameters, TestKind} from '#modules/audit/analytics/analysis/analysis.ts'
 import {allocateNumericLedger} from '#modules/audit/analytics/analysis/book.ts'
-import {createSeriesParser, tokeniseDocumentNumber} from '#modules/audit/analytics/analysis/document-number.ts'
+import {createDocumentNumberParser, tokeniseDocumentNumber} from '#modules/audit/analytics/analysis/document-number.ts'
 import {numberGapsTest} from '#modules/audit/analytics/analysis/numbers.ts'
 import {runLedgerAnalyses} from '#modules/audit/analytics/analysis/outcome.ts'
 import {setUpEngagementWithLedger} from '../../../../support/audit/analysis.ts'
@@ -11,7 +11,7 @@ import {quick} from '../../../../support/marks.ts'
 
 async function missingIn(numbers: string[]) {
   const book = allocateNumericLedger(numbers.length, ['series', 'serial'])
-  createSeriesParser()(numbers.map(tokeniseDocumentNumber), (index, series, serial) => {
+  createDocumentNumberParser()(numbers.map(tokeniseDocumentNumber), (index, series, serial) => {
     book.series[index + 1] = series
     book.serial[index + 1] = serial
   })

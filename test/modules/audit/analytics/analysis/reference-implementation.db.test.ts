@@ -5,7 +5,7 @@ import fc from 'fast-check'
 import type {AnalysisParameters, AnalysisQuery, TestKind} from '#modules/audit/analytics/analysis/analysis.ts'
 import {allocateNumericLedger} from '#modules/audit/analytics/analysis/book.ts'
 import {
-  createSeriesParser,
+  createDocumentNumberParser,
   hashNumberTokens,
   tokeniseDocumentNumber,
 } from '#modules/audit/analytics/analysis/document-number.ts'
@@ -189,7 +189,9 @@ test('two different references with the same hash are not flagged as duplicates'
 quick(test)('the serial part of a document number is found in any position', (t) => {
   const read = (...numbers: string[]) => {
     const found: string[] = []
-    createSeriesParser()(numbers.map(tokeniseDocumentNumber), (_, series, serial) => found.push(`${series}:${serial}`))
+    createDocumentNumberParser()(numbers.map(tokeniseDocumentNumber), (_, series, serial) =>
+      found.push(`${series}:${serial}`),
+    )
     return found.join(' ')
   }
   t.is(read('12/2569', '๑๓/๒๕๖๙', '1/2570'), '0:12 0:13 1:1')

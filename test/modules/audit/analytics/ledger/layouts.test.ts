@@ -6,7 +6,11 @@ import {parseAwardCell, parseContractCell} from '#modules/audit/analytics/ledger
 import type {LedgerKind} from '#modules/audit/analytics/ledger/ledger.ts'
 import {type ParsedLedgerRow, parseLedgerRows} from '#modules/audit/analytics/ledger/read-rows.ts'
 import {addDays, formatBaht, formatDay, thaiDigits} from '#thai'
-import {buildProcurementExportRow, egpHeadings2568, egpHeadings2569} from '../../../../support/audit/procurement.ts'
+import {
+  buildProcurementExportRow,
+  egpHeadings2569,
+  procurementExportHeadings2568,
+} from '../../../../support/audit/procurement.ts'
 
 type Line = string | Cell[]
 type Options = {kind?: LedgerKind; merges?: MergedRange[]; answers?: ImportAnswers; more?: Line[][]}
@@ -34,9 +38,9 @@ const contract = buildProcurementExportRow({name: 'ซื้อโต๊ะ', se
 test('exports of the government procurement system in the 2568 and 2569 layouts are imported without manual column mapping, even when cells are misaligned with their headings', (t) => {
   const files = [
     [egpHeadings2569, contract],
-    [egpHeadings2568, contract],
-    [egpHeadings2568.filter((heading) => !heading.includes('Eng')), contract],
-    [egpHeadings2568, contract.flatMap((cell, at) => (at >= 14 && at <= 16 ? [cell, 'Don Tan'] : cell))],
+    [procurementExportHeadings2568, contract],
+    [procurementExportHeadings2568.filter((heading) => !heading.includes('Eng')), contract],
+    [procurementExportHeadings2568, contract.flatMap((cell, at) => (at >= 14 && at <= 16 ? [cell, 'Don Tan'] : cell))],
     [egpHeadings2569, contract.with(7, null)],
   ]
   for (const [at, lines] of files.entries()) {
@@ -235,6 +239,6 @@ test('a combined cell of more than 2,000 characters is not parsed', (t) => {
 
 test('saved column choices from other imports do not override a known layout', (t) => {
   const answers = {'column:ledger:contracts:วันที่ประกาศ': 'day', 'column:ledger:contracts:ลำดับ': 'number'}
-  t.deepEqual(read([egpHeadings2568, contract], {answers}).brief, ['1/2569|2025-11-03|ร้าน ก|30000'])
+  t.deepEqual(read([procurementExportHeadings2568, contract], {answers}).brief, ['1/2569|2025-11-03|ร้าน ก|30000'])
   t.deepEqual(read(['ลำดับ|วันที่ประกาศ|ผู้ขาย|จำนวนเงิน', '9|5/10/2569|ก|7'], {answers}).brief, ['9|2026-10-05|ก|700'])
 })

@@ -10,13 +10,13 @@ import {
 } from '../../../../support/audit/working-papers.ts'
 import {onceOf} from '../../../../support/database.ts'
 import {answerImportQuestions} from '../../../../support/formats/table-answers.ts'
-import type {CleanTable} from '../../../../support/formats/table-forms.ts'
+import type {TableHeadingsAndRows} from '../../../../support/formats/table-forms.ts'
 import {replaceTableTexts, workbookWithLayouts} from '../../../../support/services/sent-tables.ts'
 
 const once = onceOf(test)
 
 /** Payments of 1, 2, 3 … baht. */
-const payments = (count: number): CleanTable => ({
+const payments = (count: number): TableHeadingsAndRows => ({
   headings: ['เลขที่เอกสาร', 'วันที่', 'ผู้รับเงิน', 'จำนวนเงิน'],
   rows: Array.from({length: count}, (_, at) => [`ฎ.${at + 1}`, {date: '2026-10-05'}, '<b>ร้านริมโขง</b>', at + 1]),
 })

@@ -1,9 +1,9 @@
 // The published values are quoted from the tests of the R package jfa (github.com/koenderks/jfa).
 import test from 'ava'
-import {auditOffice} from '../../../../support/audit/audit-office.ts'
+import {setUpAuditOffice} from '../../../../support/audit/audit-office.ts'
 
 test('the sampling calculator reproduces published sample sizes and upper error limits', async (t) => {
-  const {client} = (await auditOffice(t)).auditor
+  const {client} = (await setUpAuditOffice(t)).auditor
   const ask = async (query: string) => (await client.getJson(`/audit/sampling/${query}`)).json()
   // AICPA, Audit Sampling (2017), tables A-1, C-1 and A-3
   t.is((await ask('size?method=attribute&confidence=95&tolerable=5&expected=2')).n, 181)
@@ -19,7 +19,7 @@ test('the sampling calculator reproduces published sample sizes and upper error 
 })
 
 test('invalid calculator input is rejected at its fields and is preserved', async (t) => {
-  const {client} = (await auditOffice(t)).auditor
+  const {client} = (await setUpAuditOffice(t)).auditor
   const refusals = {
     'size?method=x&confidence=100&tolerable=5&expected=5': ['method', 'confidence', 'expected'],
     'size?method=attribute&confidence=95': ['tolerable'],

@@ -2,7 +2,11 @@ import test from 'ava'
 import fc from 'fast-check'
 import {evaluateSample, findEvaluationObstacle} from '#modules/audit/analytics/sampling/evaluation.ts'
 import {readDecimal} from '#modules/audit/analytics/sampling/plan.fields.ts'
-import {calculateUpperErrorCount, sampleSize, upperErrorRates} from '#modules/audit/analytics/sampling/statistics.ts'
+import {
+  calculateUpperErrorCount,
+  sampleSize,
+  upperErrorLimitByDistribution,
+} from '#modules/audit/analytics/sampling/statistics.ts'
 import type {
   DrawnSample,
   SampleExamination,
@@ -39,7 +43,7 @@ test('a sample of the planned size with the expected deviations is accepted', (t
     (confidence, tolerable, expected, population) => {
       const n = sampleSize('attribute', {confidence, tolerable, expected})!
       const isEnough = (size: number) =>
-        upperErrorRates.binomial(confidence, size, Math.ceil((size * expected) / 100)) <= tolerable / 100
+        upperErrorLimitByDistribution.binomial(confidence, size, Math.ceil((size * expected) / 100)) <= tolerable / 100
       t.is(Array.from({length: n}, (_, at) => at + 1).find(isEnough), n)
       const few = sampleSize('attribute', {confidence, tolerable, expected, population})!
       t.true(
@@ -75,7 +79,7 @@ test('as more sampled items fail, the verdict goes from accepted to inconclusive
 
 test('errors in items selected with certainty are not extrapolated, and understatements do not offset overstatements', (t) => {
   const rows = [{book: 500_000, error: 7000, stratum: null}, {error: 250}, {error: -500}, ...times(48)]
-  const [none = 0, one = 0] = [0, 1].map((k) => upperErrorRates.binomial(95, 50, k))
+  const [none = 0, one = 0] = [0, 1].map((k) => upperErrorLimitByDistribution.binomial(95, 50, k))
   t.like(evaluateSample(examined('monetary', million, rows)), {
     found: 7250,
     projected: 9500,

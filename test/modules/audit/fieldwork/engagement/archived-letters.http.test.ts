@@ -2,13 +2,13 @@ import test from 'ava'
 import {newId} from '#lib'
 import {archiveEarlierDocuments} from '#services/documents/archive-earlier.ts'
 import type {JobRun} from '#services/jobs'
-import {engagementLifecycleStages, engagementOffice} from '../../../../support/audit/engagement-walk.ts'
+import {engagementLifecycleStages, setUpEngagementWithUsers} from '../../../../support/audit/engagement-walk.ts'
 import {consoleCaller} from '../../../../support/console.ts'
 
 const sheetOf = (html: string) => /<main[\s\S]*<\/main>/.exec(html)?.[0] ?? ''
 
 test('sent audit letters do not change when dates, titles or unit names are edited later', async (t) => {
-  const office = await engagementOffice(t)
+  const office = await setUpEngagementWithUsers(t)
   const {deps, people, engagement, made} = office
   for (const {state, come} of engagementLifecycleStages) {
     await come(t, office)
@@ -34,7 +34,7 @@ test('sent audit letters do not change when dates, titles or unit names are edit
 })
 
 test('an audit notice sent before letters were archived is archived by the post-upgrade job', async (t) => {
-  const {deps, people, engagement} = await engagementOffice(t)
+  const {deps, people, engagement} = await setUpEngagementWithUsers(t)
   await deps.db.updateTable('engagement').set({notifiedOn: '2027-01-10', noticeLetter: 'มห 9'}).execute()
   const run = {id: newId(), caller: await consoleCaller(deps), signal: new AbortController().signal} as JobRun
   t.deepEqual(await archiveEarlierDocuments(deps, run), {kept: 1})

@@ -1,6 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
 import {hasAgencyHeadAccount} from '#modules/audit/follow-up/auditee/notice.store.ts'
-import {postAccepted, readPageJson} from '../../../../support/audit/audit-plans.ts'
+import {postAndAssertAccepted, readPageJson} from '../../../../support/audit/audit-plans.ts'
 import {writeFixture} from '../../../../support/audit/findings.ts'
 import {setUpAuditedAgency} from '../../../../support/audit/follow-up.ts'
 
@@ -13,8 +13,8 @@ async function reported(t: ExecutionContext) {
   const finding = await issued()
   await answered(finding)
   const agency = `/audits/findings/${finding}`
-  await postAccepted(t, contact, `${agency}/progress`, {words: 'ครึ่งหนึ่ง', percent: '50'})
-  await postAccepted(t, contact, `${agency}/progress`, done)
+  await postAndAssertAccepted(t, contact, `${agency}/progress`, {words: 'ครึ่งหนึ่ง', percent: '50'})
+  await postAndAssertAccepted(t, contact, `${agency}/progress`, done)
   const row = () => rowOf(finding)
   const version = async () => ({version: String((await row()).version)})
   return {...office, finding, agency, audit: `/audit/findings/${finding}`, row, version}
@@ -36,13 +36,13 @@ test('a completion reported by the contact reaches the auditors for verification
   t.is((await contact.client.post(`${agency}/completion`, await version())).status, 403)
   t.is((await stranger.client.post(`${agency}/completion`, await version())).status, 404)
   t.is((await head.client.post(`${agency}/completion`, {version: '1'})).status, 409, 'he saw an earlier state')
-  await postAccepted(t, head, `${agency}/completion`, await version())
+  await postAndAssertAccepted(t, head, `${agency}/completion`, await version())
   t.like(await row(), {doneReportedOn: '2027-01-15', doneAwaitsHeadOn: null, percent: 100})
   t.is(await toVerify(), 1)
   t.regex((await auditor.client.get(audit)).text, /หน่วยรับตรวจยืนยันว่าแก้ไขแล้วเสร็จ/)
   t.false((await head.client.get('/')).text.includes(tile))
   t.is((await head.client.post(`${agency}/completion`, await version())).status, 409)
-  await postAccepted(t, contact, `${agency}/progress`, done)
+  await postAndAssertAccepted(t, contact, `${agency}/progress`, done)
   t.like(await row(), {doneReportedOn: '2027-01-15', doneAwaitsHeadOn: null}, 'a contact only adds to it')
 })
 
@@ -53,7 +53,7 @@ test('the unit head returns a completion report with a reason that the auditee�
   t.is((await contact.client.get(way)).status, 403)
   t.is((await head.client.get(way)).status, 200)
   t.is((await head.client.post(way, {words: '', ...(await version())})).status, 422)
-  await postAccepted(t, head, way, {words: reason, ...(await version())})
+  await postAndAssertAccepted(t, head, way, {words: reason, ...(await version())})
   t.like(await row(), {doneReportedOn: null, doneAwaitsHeadOn: null, percent: 50})
   t.is((await readPageJson(contact, agency)).completion.returned.words, reason)
   t.true((await contact.client.get(agency)).text.includes(reason))
@@ -67,9 +67,9 @@ test('the unit head returns a completion report with a reason that the auditee�
       t.notRegex(text, /ส่งผลการแก้ไขกลับ|ส่งรายงานผลการแก้ไขกลับ/, page)
     }
   t.is((await head.client.get(way)).status, 409)
-  await postAccepted(t, contact, `${agency}/progress`, done)
+  await postAndAssertAccepted(t, contact, `${agency}/progress`, done)
   t.is((await readPageJson(contact, agency)).completion.returned, null)
-  await postAccepted(t, contact, `${agency}/progress`, {words: 'ยังไม่ครบ', percent: '80'})
+  await postAndAssertAccepted(t, contact, `${agency}/progress`, {words: 'ยังไม่ครบ', percent: '80'})
   t.like(await row(), {doneAwaitsHeadOn: null, percent: 80})
 })
 

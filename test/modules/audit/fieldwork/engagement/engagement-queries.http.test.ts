@@ -1,7 +1,7 @@
 import test from 'ava'
 import {newId} from '#lib'
 import {idFromPath, readPageJson} from '../../../../support/audit/audit-plans.ts'
-import {engagementLifecycleStages, engagementOffice} from '../../../../support/audit/engagement-walk.ts'
+import {engagementLifecycleStages, setUpEngagementWithUsers} from '../../../../support/audit/engagement-walk.ts'
 import {writeFixture} from '../../../../support/audit/findings.ts'
 import {onceOf} from '../../../../support/database.ts'
 import {countQueries} from '../../../../support/queries.ts'
@@ -9,7 +9,7 @@ import {countQueries} from '../../../../support/queries.ts'
 // Runs on the embedded database only. A database server may answer concurrent queries at different times, so the
 // queries that follow them are not batched and the count varies.
 onceOf(test)('the page of an engagement costs at most sixteen queries, however much is on it', async (t) => {
-  const office = await engagementOffice(t)
+  const office = await setUpEngagementWithUsers(t)
   for (const {state, come} of engagementLifecycleStages) if (state !== 'closed') await come(t, office)
   const {deps, people, engagement} = office
   const queries = countQueries(deps)

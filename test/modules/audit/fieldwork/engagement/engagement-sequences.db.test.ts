@@ -1,15 +1,15 @@
 import test from 'ava'
 import fc from 'fast-check'
 import {addDays} from '#thai'
-import {propertyRunCount} from '../../../../support/database.ts'
+import {getPropertyTestRunCount} from '../../../../support/database.ts'
 import {listViolatedInvariants, type ProcedureAuthors} from '../../../../support/sequence/invariants.ts'
-import {chooseProgressOperation, chooseReworkOperation} from '../../../../support/sequence/next-operation.ts'
+import {chooseOperationToAdvanceEngagement, chooseReworkOperation} from '../../../../support/sequence/next-operation.ts'
 import {
   attemptAsUser,
   firstDay,
   loadEngagementSnapshot,
   openEngagementAtAgency,
-  sequenceUsers,
+  randomSequenceTestUsers,
   setAbsentUsers,
   setUpRandomSequenceOffice,
 } from '../../../../support/sequence/office.ts'
@@ -28,14 +28,18 @@ const step = fc.record({
     'unsettling',
     'blind',
   ),
-  who: fc.constantFrom(...sequenceUsers),
+  who: fc.constantFrom(...randomSequenceTestUsers),
   verb: fc.constantFrom(...operationNames),
   pick: fc.nat({max: 1000}),
   much: fc.nat({max: 1000}),
   days: fc.constantFrom(0, 0, 0, 0, 0, 1, 8),
 })
 
-const reviewMethodOf = {sensible: chooseProgressOperation, unsettling: chooseReworkOperation, blind: () => null}
+const reviewMethodOf = {
+  sensible: chooseOperationToAdvanceEngagement,
+  unsettling: chooseReworkOperation,
+  blind: () => null,
+}
 
 const absences = fc.constantFrom<('first' | 'second' | 'served')[][]>(
   [],
@@ -75,9 +79,9 @@ test('no sequence of user actions leads to a self-review, a closed audit with an
     }),
     // Shrinking is turned off because it takes minutes, and a failing sequence is already printed in full up to its
     // first error.
-    {numRuns: propertyRunCount(24), endOnFailure: true},
+    {numRuns: getPropertyTestRunCount(24), endOnFailure: true},
   )
-  if (propertyRunCount(24) < 24) return
+  if (getPropertyTestRunCount(24) < 24) return
   const ways = await office.deps.db.selectFrom('signOff').select('way').execute()
   t.true(reached.filter((state) => state === 'closed').length > 2, 'whole audits were gone through')
   for (const wanted of ['colleague', 'second-look'] as const)

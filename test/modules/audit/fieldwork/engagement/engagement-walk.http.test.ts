@@ -5,17 +5,17 @@ import {
   type EngagementOffice,
   type EngagementUser,
   engagementLifecycleStages,
-  engagementOffice,
   engagementStepsToTryEarly,
   loadEngagementState,
   type PrematureStep,
+  setUpEngagementWithUsers,
 } from '../../../../support/audit/engagement-walk.ts'
 import {quick} from '../../../../support/marks.ts'
 
 quick(test)(
   'an engagement can be taken from the plan to closure through the links on its pages, with each role doing its own steps',
   async (t) => {
-    const office = await engagementOffice(t)
+    const office = await setUpEngagementWithUsers(t)
     for (const {state, come} of engagementLifecycleStages) {
       await come(t, office)
       t.is((await loadEngagementState(office)).state, state)
@@ -37,7 +37,7 @@ quick(test)(
 )
 
 test('attempting an audit workflow step too early is rejected in every status, and users who are allowed to take that step are told why', async (t) => {
-  const office = await engagementOffice(t)
+  const office = await setUpEngagementWithUsers(t)
   const states = engagementLifecycleStages.map(({state}) => state)
   const before = (one: EngagementState, other: EngagementState) => states.indexOf(one) < states.indexOf(other)
   for (const {state, come} of engagementLifecycleStages) {

@@ -1,5 +1,10 @@
 import test from 'ava'
-import {extractFormErrors, planItemInput, postAccepted, readPageJson} from '../../../../support/audit/audit-plans.ts'
+import {
+  extractFormErrors,
+  planItemInput,
+  postAndAssertAccepted,
+  readPageJson,
+} from '../../../../support/audit/audit-plans.ts'
 import {readEngagementBlockers, setUpOpenedEngagement} from '../../../../support/audit/engagements.ts'
 import {setUpAuditInFieldwork} from '../../../../support/audit/findings.ts'
 
@@ -21,15 +26,20 @@ test('opening an item of the approved plan creates one engagement with the item�
 test('only the chief auditor can open a plan item, and opening it a second time is a conflict', async (t) => {
   const {chief, auditor, plan, agency, auditors, engagement, governor} = await setUpOpenedEngagement(t)
   t.truthy(engagement)
-  await postAccepted(t, chief, `${plan}/editions`, {reason: 'เพิ่มงาน'})
-  await postAccepted(t, chief, `${plan}/items`, planItemInput({agency, auditors}, {what: 'ตรวจสอบยานพาหนะ'}))
-  const paper = await postAccepted(t, chief, `${plan}/proposal`, {route: 'governor', note: ''})
-  await postAccepted(t, governor, `${paper}/signature`, {outcome: 'approve', words: '', returnTo: '', version: '1'})
+  await postAndAssertAccepted(t, chief, `${plan}/editions`, {reason: 'เพิ่มงาน'})
+  await postAndAssertAccepted(t, chief, `${plan}/items`, planItemInput({agency, auditors}, {what: 'ตรวจสอบยานพาหนะ'}))
+  const paper = await postAndAssertAccepted(t, chief, `${plan}/proposal`, {route: 'governor', note: ''})
+  await postAndAssertAccepted(t, governor, `${paper}/signature`, {
+    outcome: 'approve',
+    words: '',
+    returnTo: '',
+    version: '1',
+  })
   const list = await readPageJson(chief, '/audit/engagements?year=2571')
   t.is(list.unopened.length, 1, 'what was opened from an earlier edition stays opened')
   const {action} = list.unopened[0].open
   t.is((await auditor.client.post(action, {})).status, 403)
-  await postAccepted(t, chief, action)
+  await postAndAssertAccepted(t, chief, action)
   t.is((await chief.client.post(action, {})).status, 409)
   const page = await chief.client.get(engagement)
   t.notRegex(page.text, /ไม่อยู่ในแผนฉบับปัจจุบันแล้ว/)
@@ -53,7 +63,7 @@ test('an engagement lists the unmet prerequisites of its next step, and a premat
 test('when two users edit the engagement plan at once, the second gets a conflict that shows both texts', async (t) => {
   const {chief, auditor, engagement} = await setUpOpenedEngagement(t)
   const typed = (scope: string) => ({scope, criteria: '', risks: '', version: '1'})
-  await postAccepted(t, chief, `${engagement}/plan`, typed('ปีงบประมาณ 2570'))
+  await postAndAssertAccepted(t, chief, `${engagement}/plan`, typed('ปีงบประมาณ 2570'))
   const late = await auditor.client.post(`${engagement}/plan`, typed('ปีงบประมาณ 2569 และ 2570'))
   t.is(late.status, 409)
   t.regex(late.text, /ปีงบประมาณ 2569 และ 2570/)
@@ -66,9 +76,12 @@ test('an unplanned engagement requires a reason, and a cancelled engagement stay
   const refused = await chief.client.post('/audit/engagements', {...input, specialReason: '', personDays: 'มาก'})
   t.is(refused.status, 422)
   for (const field of ['specialReason', 'personDays']) t.regex(refused.text, new RegExp(`href="#f-${field}"`))
-  const made = await postAccepted(t, chief, '/audit/engagements', {...input, specialReason: 'ผู้ว่าราชการจังหวัดสั่ง'})
+  const made = await postAndAssertAccepted(t, chief, '/audit/engagements', {
+    ...input,
+    specialReason: 'ผู้ว่าราชการจังหวัดสั่ง',
+  })
   t.is((await chief.client.post(`${made}/cancellation`, {reason: '', version: '1'})).status, 422)
-  await postAccepted(t, chief, `${made}/cancellation`, {reason: 'เรื่องไม่มีมูล', version: '1'})
+  await postAndAssertAccepted(t, chief, `${made}/cancellation`, {reason: 'เรื่องไม่มีมูล', version: '1'})
   const page = await readPageJson(chief, made)
   t.is(page.badge.label, 'ยกเลิก')
   t.is(page.gate, null)
@@ -77,12 +90,17 @@ test('an unplanned engagement requires a reason, and a cancelled engagement stay
 
 test('when a later plan version drops an item, its engagement remains and shows a warning', async (t) => {
   const {chief, governor, plan, agency, auditors, engagement} = await setUpOpenedEngagement(t)
-  await postAccepted(t, chief, `${plan}/editions`, {reason: 'ตัดงาน'})
-  await postAccepted(t, chief, `${plan}/items`, planItemInput({agency, auditors}, {what: 'ตรวจสอบยานพาหนะ'}))
+  await postAndAssertAccepted(t, chief, `${plan}/editions`, {reason: 'ตัดงาน'})
+  await postAndAssertAccepted(t, chief, `${plan}/items`, planItemInput({agency, auditors}, {what: 'ตรวจสอบยานพาหนะ'}))
   const draft = await readPageJson(chief, plan)
-  await postAccepted(t, chief, draft.items[0].removal.action, {version: '1'})
-  const paper = await postAccepted(t, chief, `${plan}/proposal`, {route: 'governor', note: ''})
-  await postAccepted(t, governor, `${paper}/signature`, {outcome: 'approve', words: '', returnTo: '', version: '1'})
+  await postAndAssertAccepted(t, chief, draft.items[0].removal.action, {version: '1'})
+  const paper = await postAndAssertAccepted(t, chief, `${plan}/proposal`, {route: 'governor', note: ''})
+  await postAndAssertAccepted(t, governor, `${paper}/signature`, {
+    outcome: 'approve',
+    words: '',
+    returnTo: '',
+    version: '1',
+  })
   t.regex((await chief.client.get(engagement)).text, /รายการนี้ไม่อยู่ในแผนฉบับปัจจุบันแล้ว/)
   t.regex((await chief.client.get(`${engagement}/notice/print`)).text, /<main.*รายการนี้ไม่อยู่ในแผนฉบับปัจจุบันแล้ว/s)
 })
@@ -110,7 +128,7 @@ test('the draft report form suggests a response due date from the rule, using th
   const proposed = async () => (await readPageJson(chief, form)).form.fields.responseDueOn
   t.like(await proposed(), {value: '14/2/2570', help: 'ค่าเริ่มต้นคือ 30 วัน สำนักงานปรับได้ในการตั้งค่า'})
   const own = {value: '45', from: '15/1/2570', to: '', reason: 'ตามกฎบัตร', version: '0'}
-  await postAccepted(t, chief, '/compliance/rules/comptroller-general/finding-responded/parameters/days', own)
+  await postAndAssertAccepted(t, chief, '/compliance/rules/comptroller-general/finding-responded/parameters/days', own)
   t.like(await proposed(), {value: '1/3/2570', help: 'ค่าเริ่มต้นคือ 45 วัน สำนักงานปรับได้ในการตั้งค่า'})
 })
 
@@ -118,21 +136,21 @@ test('an audit’s objective can be edited and deleted', async (t) => {
   const {chief, engagement} = await setUpOpenedEngagement(t)
   const objectives = async () => (await readPageJson(chief, engagement)).objectives
   const [{edit}] = await objectives()
-  await postAccepted(t, chief, edit, {objective: 'พัสดุครบถ้วน', version: '1'})
+  await postAndAssertAccepted(t, chief, edit, {objective: 'พัสดุครบถ้วน', version: '1'})
   t.like(await objectives(), [{objective: 'พัสดุครบถ้วน'}])
-  await postAccepted(t, chief, edit.replace(/edit$/, 'removal'))
+  await postAndAssertAccepted(t, chief, edit.replace(/edit$/, 'removal'))
   t.deepEqual(await objectives(), [])
 })
 
 test('a consulting engagement shows the advice given', async (t) => {
   const {chief, agency} = await setUpOpenedEngagement(t)
-  const engagement = await postAccepted(t, chief, '/audit/engagements', {
+  const engagement = await postAndAssertAccepted(t, chief, '/audit/engagements', {
     title: 'ให้คำปรึกษา',
     agencyId: agency,
     kind: 'consulting',
     specialReason: 'หน่วยงานขอ',
     personDays: '5',
   })
-  await postAccepted(t, chief, `${engagement}/answer`, {answer: 'ควรแยกผู้อนุมัติออก', version: '1'})
+  await postAndAssertAccepted(t, chief, `${engagement}/answer`, {answer: 'ควรแยกผู้อนุมัติออก', version: '1'})
   t.regex(JSON.stringify((await readPageJson(chief, engagement)).advice), /ควรแยกผู้อนุมัติออก/)
 })

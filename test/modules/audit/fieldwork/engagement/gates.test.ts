@@ -3,7 +3,7 @@ import fc from 'fast-check'
 import {readText} from '#lib'
 import {assuranceStates} from '#modules/audit/fieldwork/engagement/engagement.ts'
 import {isFindingOpenOrDraft, listEngagementBlockers} from '#modules/audit/fieldwork/engagement/gates.ts'
-import type {EngagementFile} from '#modules/audit/fieldwork/engagement/read-engagement.ts'
+import type {EngagementWithRelatedRecords} from '#modules/audit/fieldwork/engagement/read-engagement.ts'
 import type {EngagementState} from '#modules/audit/tables.ts'
 
 const findings = fc.array(
@@ -50,10 +50,11 @@ const file = fc
       matrix: [],
       impairments: [{bars}],
       ...more,
-    } as unknown as EngagementFile
+    } as unknown as EngagementWithRelatedRecords
   })
 
-const free = (to: EngagementState, of: EngagementFile) => listEngagementBlockers(to, of, '2027-01-15').length === 0
+const free = (to: EngagementState, of: EngagementWithRelatedRecords) =>
+  listEngagementBlockers(to, of, '2027-01-15').length === 0
 
 test('an engagement cannot be closed while a finding is open or was closed without verification', (t) => {
   let closed = 0
@@ -123,7 +124,7 @@ test('every unmet prerequisite of an engagement links to a page or anchor that e
         {state: 'draft', openNotes: 1},
         {state: 'prepared', openNotes: 0},
       ],
-    }) as unknown as EngagementFile
+    }) as unknown as EngagementWithRelatedRecords
   const page = readText('views/audit/engagement/show.hbs')
   const rooms = new Set(['programme', 'papers', 'meetings', 'findings', 'report', 'team', 'distribution'])
   for (const kind of ['compliance', 'consulting'])

@@ -2,13 +2,13 @@ import test from 'ava'
 import {transact} from '#core'
 import {createPosition} from '#modules/personnel/position/position.actions.ts'
 import {formatOfficePosition, loadOfficeNames} from '#services/approvals'
-import {auditOffice} from '../../../../support/audit/audit-office.ts'
-import {engagementLifecycleStages, engagementOffice} from '../../../../support/audit/engagement-walk.ts'
+import {setUpAuditOffice} from '../../../../support/audit/audit-office.ts'
+import {engagementLifecycleStages, setUpEngagementWithUsers} from '../../../../support/audit/engagement-walk.ts'
 import {consoleCaller} from '../../../../support/console.ts'
 import {insertTestOfficial} from '../../../../support/personnel/officials.ts'
 import {positionInput} from '../../../../support/personnel/positions.ts'
 
-type Office = Pick<Awaited<ReturnType<typeof auditOffice>>, 'deps'>
+type Office = Pick<Awaited<ReturnType<typeof setUpAuditOffice>>, 'deps'>
 
 const directing = {positionType: 'อำนวยการ', levelLow: 'สูง', levelHigh: null} as const
 
@@ -18,7 +18,7 @@ const post = async ({deps}: Office, unitId: string, title: string) =>
   )
 
 test('audit letters have space for the Garuda emblem, show their number, and address the agency’s head by title', async (t) => {
-  const office = await engagementOffice(t)
+  const office = await setUpEngagementWithUsers(t)
   await post(office, office.agency, 'คลังจังหวัด')
   for (const {state, come} of engagementLifecycleStages) {
     await come(t, office)
@@ -36,7 +36,7 @@ test('audit letters have space for the Garuda emblem, show their number, and add
 })
 
 test('a unit head’s title comes from the register of positions, or else from the personnel files', async (t) => {
-  const office = await auditOffice(t)
+  const office = await setUpAuditOffice(t)
   const {deps, id, unit} = office
   const called = async (unitId: string) =>
     formatOfficePosition('unit-head', await loadOfficeNames(deps, deps.db, unitId))

@@ -4,11 +4,11 @@ import {matrixTemplateFields} from '#modules/audit/fieldwork/matrix/matrix.field
 import {pickMatrixRowContent} from '#modules/audit/fieldwork/matrix/matrix.ts'
 import {parseFields} from '#web'
 import {fetchPageText} from '../../../../support/answers.ts'
-import {postAccepted, readPageJson} from '../../../../support/audit/audit-plans.ts'
+import {postAndAssertAccepted, readPageJson} from '../../../../support/audit/audit-plans.ts'
 import {
   type EngagementOffice,
   engagementLifecycleStages,
-  engagementOffice,
+  setUpEngagementWithUsers,
   submitLinkedForm,
 } from '../../../../support/audit/engagement-walk.ts'
 import {matrixRowInput, noControlInput, readMatrixRows} from '../../../../support/audit/matrices.ts'
@@ -32,18 +32,18 @@ async function inWord({people}: EngagementOffice, path: string): Promise<string>
 }
 
 test('the engagement plan prints the whole risk matrix; the draft and final reports list only its control gaps, most severe first', async (t) => {
-  const office = await engagementOffice(t)
+  const office = await setUpEngagementWithUsers(t)
   const {engagement, people, made} = office
   const {auditor, chief, governor, contact, head, hr, administrator} = people
   const matrix = `${engagement}/matrix`
   for (const {state, come} of engagementLifecycleStages.slice(0, -1)) {
     await come(t, office)
-    if (state === 'notified') for (const each of rows) await postAccepted(t, auditor, `${matrix}/rows`, each)
+    if (state === 'notified') for (const each of rows) await postAndAssertAccepted(t, auditor, `${matrix}/rows`, each)
     if (state !== 'draft-report') continue
     const [good, , bad] = await readMatrixRows(auditor, matrix)
     await submitLinkedForm(t, auditor, good?.record ?? null, {result: 'effective', resultNote: 'พบถูก'})
     await submitLinkedForm(t, auditor, bad?.record ?? null, {result: 'failed', resultNote: 'พบผิด'})
-    await postAccepted(t, auditor, `${matrix}/findings`, {rowId: bad?.id ?? '', findingId: made.finding ?? ''})
+    await postAndAssertAccepted(t, auditor, `${matrix}/findings`, {rowId: bad?.id ?? '', findingId: made.finding ?? ''})
   }
   const plan = `${engagement}/plan/print`
   for (const text of [(await chief.client.get(plan)).text, await inWord(office, plan)]) {
@@ -77,7 +77,7 @@ test('the engagement plan prints the whole risk matrix; the draft and final repo
 })
 
 test('a control test result must be reviewed again when its finding is withdrawn, and the report marks changes since the draft', async (t) => {
-  const office = await engagementOffice(t)
+  const office = await setUpEngagementWithUsers(t)
   const {engagement, people, made} = office
   const {auditor, chief, governor} = people
   const matrix = `${engagement}/matrix`
@@ -86,19 +86,22 @@ test('a control test result must be reviewed again when its finding is withdrawn
     submitLinkedForm(t, auditor, (await readMatrixRows(auditor, matrix))[at]?.record ?? null, {result, resultNote})
   for (const {state, come} of engagementLifecycleStages.slice(0, 6)) {
     await come(t, office)
-    if (state === 'notified') for (const each of rows) await postAccepted(t, auditor, `${matrix}/rows`, each)
+    if (state === 'notified') for (const each of rows) await postAndAssertAccepted(t, auditor, `${matrix}/rows`, each)
     if (state !== 'draft-report') continue
     for (const at of [0, 1, 2]) await record(at, 'failed', `พบผิด ${at}`)
     const [, , bad, bare] = await readMatrixRows(auditor, matrix)
     for (const each of [bad, bare])
-      await postAccepted(t, auditor, `${matrix}/findings`, {rowId: each?.id ?? '', findingId: made.finding ?? ''})
+      await postAndAssertAccepted(t, auditor, `${matrix}/findings`, {
+        rowId: each?.id ?? '',
+        findingId: made.finding ?? '',
+      })
   }
   await submitLinkedForm(t, auditor, `${report}/edit`, {summary: 'สรุป', rating: ''})
   const blocks = async () => JSON.stringify((await readPageJson(chief, report)).blocks)
   const edition = await submitLinkedForm(t, auditor, `/audit/findings/${made.finding}/editions/withdrawal`, {
     reason: 'พบเอกสาร',
   })
-  await postAccepted(t, chief, `${edition}/issue`, {letter: '', version: '1'})
+  await postAndAssertAccepted(t, chief, `${edition}/issue`, {letter: '', version: '1'})
   t.regex(await blocks(), /ทบทวนผลการทดสอบ/)
   await record(0, 'failed', 'พบผิด 0')
   t.notRegex(await fetchPageText(chief, `${report}/print`), /ไม่อยู่ในร่างรายงาน/, 'the same again is no change')

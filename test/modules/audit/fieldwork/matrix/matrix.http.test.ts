@@ -3,7 +3,7 @@ import {newId} from '#lib'
 import {loadAuditUnitWorkRecords} from '#modules/audit'
 import {maxMatrixRows} from '#modules/audit/fieldwork/matrix/matrix.ts'
 import type {TestResponse} from '../../../../support/app.ts'
-import {idFromPath, postAccepted, readPageJson} from '../../../../support/audit/audit-plans.ts'
+import {idFromPath, postAndAssertAccepted, readPageJson} from '../../../../support/audit/audit-plans.ts'
 import {submitLinkedForm} from '../../../../support/audit/engagement-walk.ts'
 import {
   matrixRowInput,
@@ -53,7 +53,7 @@ test('all errors of a matrix row are reported together, and a risk cannot be lis
 test('when two users edit one matrix row at once, the conflict page shows both texts', async (t) => {
   const {head, aide, add} = await setUpEngagementWithRiskMatrix(t)
   const one = await add()
-  await postAccepted(t, aide, `${one}/edit`, matrixRowInput({test: 'ของปิติ', version: '1'}))
+  await postAndAssertAccepted(t, aide, `${one}/edit`, matrixRowInput({test: 'ของปิติ', version: '1'}))
   const {status, text} = await head.client.post(`${one}/edit`, matrixRowInput({test: 'ของนภา', version: '1'}))
   t.true(status === 409 && text.includes('ของปิติ') && text.includes('ของนภา'))
 })
@@ -67,9 +67,9 @@ test('matrix rows and procedures link to each other, and deleting one keeps the 
   t.deepEqual(more, [], 'the same test makes one procedure')
   t.like(made, {what: 'เรียงใบสั่งซื้อ', purpose: 'จัดซื้อถูกต้อง', dueOn: '2027-01-28', risks: [{href: one}, {href: other}]})
   t.regex(made.who, /ปิติ/)
-  await postAccepted(t, aide, `${other}/removal`)
+  await postAndAssertAccepted(t, aide, `${other}/removal`)
   t.is((await readPageJson(aide, base)).items[0].risks.length, 1)
-  await postAccepted(t, aide, `${base}/procedures/${made.id}/removal`)
+  await postAndAssertAccepted(t, aide, `${base}/procedures/${made.id}/removal`)
   t.like(await rows(), [{procedures: []}])
   t.is((await rows())[0]?.procedures.length, 0)
 })
@@ -93,7 +93,7 @@ test('editing the risk and control matrix invalidates the work programme’s sig
   t.true(await blocked())
   await bring({state: 'response'})
   t.true(await blocked())
-  await postAccepted(t, aide, `${base}/submission`)
+  await postAndAssertAccepted(t, aide, `${base}/submission`)
   t.regex((await head.client.get('/')).text, /สอบทานแนวการตรวจสอบ/)
   await submitLinkedForm(t, head, `${base}/review`, {note: ''})
   t.false(await blocked(), 'who recorded a result has written no word of it')
@@ -105,25 +105,25 @@ test('deleting all rows of an approved risk and control matrix is an unapproved 
   await programme()
   await approve()
   await bring({...inFieldwork, state: 'draft-report'})
-  await postAccepted(t, aide, `${one}/removal`)
+  await postAndAssertAccepted(t, aide, `${one}/removal`)
   t.regex(JSON.stringify((await readPageJson(head, address)).gate.blocks), /ตารางความเสี่ยง/)
 })
 
 test('a programme signed without a matrix stays signed, and no later step requires a matrix', async (t) => {
   const {deps, head, aide, aideId, base, address: path, approve, bring} = await setUpEngagementWithRiskMatrix(t)
-  await postAccepted(t, aide, `${base}/procedures`, procedureInput({officialId: aideId}))
+  await postAndAssertAccepted(t, aide, `${base}/procedures`, procedureInput({officialId: aideId}))
   await approve()
   const {content} = await deps.db.selectFrom('signOff').select('content').executeTakeFirstOrThrow()
   t.regex(
     content,
     /^\[\{"id":"\w+","subject":"[^"]+","purpose":"[^"]+","what":"[^"]+","population":"[^"]+","sample":"[^"]+"\}\]$/,
   )
-  await postAccepted(t, aide, `${base}/procedures`, procedureInput({what: 'เพิ่มภายหลัง'}))
+  await postAndAssertAccepted(t, aide, `${base}/procedures`, procedureInput({what: 'เพิ่มภายหลัง'}))
   for (const state of ['draft-report', 'response'] as const) {
     await bring({...inFieldwork, state})
     t.notRegex(JSON.stringify((await readPageJson(head, path)).gate.blocks), /ตารางความเสี่ยง/)
   }
-  await postAccepted(t, aide, `${path}/report/edit`, {summary: 'สรุป', rating: '', version: '0'})
+  await postAndAssertAccepted(t, aide, `${path}/report/edit`, {summary: 'สรุป', rating: '', version: '0'})
   t.notRegex((await head.client.get(`${path}/report/print`)).text, /ความเสี่ยง/)
 })
 
@@ -132,7 +132,7 @@ test('the author of a matrix row cannot approve the programme; a peer reviewer c
     await setUpEngagementWithRiskMatrix(t)
   const one = await add({}, head)
   await programme()
-  await postAccepted(t, aide, `${base}/submission`)
+  await postAndAssertAccepted(t, aide, `${base}/submission`)
   t.not((await head.client.get(`${base}/review`)).status, 200)
   const peer = await createPeerReviewer(deps, head.client, engagement)
   t.regex((await readPageJson(peer, `${base}/review`)).lead, /ตารางความเสี่ยงและการควบคุมทั้ง 1 ข้อ/)
@@ -166,14 +166,14 @@ test('a control’s test result can be recorded only during fieldwork by a team 
     ),
     403,
   )
-  await postAccepted(t, head, `${path}/team/impairments`, {what: 'ญาติเป็นผู้ขาย', declaredOn: '15/1/2570'})
+  await postAndAssertAccepted(t, head, `${path}/team/impairments`, {what: 'ญาติเป็นผู้ขาย', declaredOn: '15/1/2570'})
   t.is(await record(head), 403)
   t.like(await rows(), [{record: null}])
   t.is(await record(aide), 303)
   t.is((await aide.client.post(`${one}/removal`)).status, 409)
-  await postAccepted(t, aide, `${one}/edit`, matrixRowInput({likelihood: '5', version: '2'}))
+  await postAndAssertAccepted(t, aide, `${one}/edit`, matrixRowInput({likelihood: '5', version: '2'}))
   t.like(await rows(), [{standing: {label: 'ไม่มีประสิทธิผล'}, note: failed.resultNote}])
-  await postAccepted(t, aide, `${one}/edit`, matrixRowInput({control: 'การควบคุมอื่น', version: '3'}))
+  await postAndAssertAccepted(t, aide, `${one}/edit`, matrixRowInput({control: 'การควบคุมอื่น', version: '3'}))
   t.like(await rows(), [{standing: {label: 'รอผลการทดสอบ'}, note: null}])
   t.is((await readPageJson(aide, `${one}/result`)).form.fields.resultNote.value, failed.resultNote)
   for (const state of ['final-report', 'cancelled'] as const) {
@@ -195,10 +195,10 @@ test('matrix rows and findings link to each other, but only within one engagemen
   const {text} = await aide.client.get(finding)
   for (const message of [one, failed.resultNote, 'สอบทานกับแผน']) t.true(text.includes(message), message)
   const link = {rowId: idFromPath(other), findingId: idFromPath(finding)}
-  await postAccepted(t, aide, `${matrix}/findings`, link)
+  await postAndAssertAccepted(t, aide, `${matrix}/findings`, link)
   t.is((await aide.client.post(`${matrix}/findings`, link)).status, 422)
   t.is((await aide.client.post(`${other}/removal`)).status, 409)
-  await postAccepted(t, aide, `${one}/findings/${idFromPath(finding)}/removal`)
+  await postAndAssertAccepted(t, aide, `${one}/findings/${idFromPath(finding)}/removal`)
   t.deepEqual(
     (await rows()).map(({findings}) => findings.map(({href}) => href)),
     [[], [finding]],
@@ -227,7 +227,7 @@ test('an earlier engagement’s matrix is copied with its procedures and new due
   t.deepEqual([await offeredAt(chosen), (await readPageJson(head, `${apart}/programme`)).total], [1, 0])
   const next = await open(agency, 'ครั้งต่อไป')
   const last = await open(agency, 'ครั้งสุดท้าย')
-  await postAccepted(t, head, `${next}/matrix/earlier`, {ids: [idFromPath(one)], withProcedures: 'yes'})
+  await postAndAssertAccepted(t, head, `${next}/matrix/earlier`, {ids: [idFromPath(one)], withProcedures: 'yes'})
   const copied = await readMatrixRows(head, `${next}/matrix`)
   t.is(copied.length, 1)
   t.like(copied, [{risk: 'แบ่งซื้อ', standing: {label: 'รอผลการทดสอบ'}, note: null}])
@@ -253,7 +253,7 @@ test('the risk and control library has starter entries by subject, which the aud
   const offered = async (): Promise<{value: string; label: string; help: string}[]> =>
     (await readPageJson(aide, `${matrix}/library${asked}`)).form.fields.ids.options
   const [first] = await offered()
-  const own = await postAccepted(
+  const own = await postAndAssertAccepted(
     t,
     aide,
     library,
@@ -267,17 +267,17 @@ test('the risk and control library has starter entries by subject, which the aud
     (await offered()).filter(({label}) => label === first?.label).map(({help}) => help),
     ['การควบคุม: ของเรา'],
   )
-  await postAccepted(t, head, `${own}/withdrawal`)
+  await postAndAssertAccepted(t, head, `${own}/withdrawal`)
   t.deepEqual((await offered())[0], first)
   t.is((await aide.client.post(`${matrix}/library`, {ids: [idFromPath(own)]})).status, 422)
-  await postAccepted(t, head, `${own}/restoration`)
-  await postAccepted(t, aide, `${matrix}/library`, {ids: (await offered()).map(({value}) => value)})
+  await postAndAssertAccepted(t, head, `${own}/restoration`)
+  await postAndAssertAccepted(t, aide, `${matrix}/library`, {ids: (await offered()).map(({value}) => value)})
   await submitLinkedForm(t, head, `${own}/edit`, {
     ...matrixRowInput({subject, risk: first?.label ?? '', control: 'แก้แล้ว'}),
     version: '3',
   })
   t.deepEqual([(await rows()).length, (await rows()).at(-1)?.control, await offered()], [3, 'ของเรา', []])
-  await postAccepted(t, aide, `${await add()}/library`)
+  await postAndAssertAccepted(t, aide, `${await add()}/library`)
   const governor = await staff('governor', 'ผู้ว่าฯ')
   t.like((await readPageJson(governor, `${library}?subject=${encodeURIComponent('การจัดซื้อ')}`)).items, [
     {risk: 'แบ่งซื้อ', edit: null},

@@ -1,6 +1,6 @@
 import test from 'ava'
 import {formatHours, formatWorkDays} from '#modules/audit/planning/schedule/work-hours.ts'
-import {extractFormErrors, postAccepted, readPageJson} from '../../../../support/audit/audit-plans.ts'
+import {extractFormErrors, postAndAssertAccepted, readPageJson} from '../../../../support/audit/audit-plans.ts'
 import {setUpAuditInFieldwork} from '../../../../support/audit/findings.ts'
 import {auditMeetingInput, setUpEngagementWithTeam} from '../../../../support/audit/programmes.ts'
 import {quick} from '../../../../support/marks.ts'
@@ -10,22 +10,22 @@ test('opening and closing meetings are recorded and printed, and a concurrent ed
   const base = `${path}/meetings`
   const wrong = await aide.client.post(base, auditMeetingInput({heldOn: '20/1/2570', attendees: ''}))
   t.is(wrong.status, 422)
-  await postAccepted(t, aide, base, auditMeetingInput())
+  await postAndAssertAccepted(t, aide, base, auditMeetingInput())
   t.is((await aide.client.post(base, auditMeetingInput({heldOn: '20/1/2570'}))).status, 422, 'not held yet')
-  await postAccepted(t, aide, base, auditMeetingInput({kind: 'closing', heldOn: '14/1/2570'}))
+  await postAndAssertAccepted(t, aide, base, auditMeetingInput({kind: 'closing', heldOn: '14/1/2570'}))
   const {items} = await readPageJson(aide, base)
   t.deepEqual(
     items.map(({kind}: {kind: string}) => kind),
     ['ประชุมเปิดการตรวจสอบ', 'ประชุมปิดการตรวจสอบ'],
   )
   const one = `${base}/${items[0].id}`
-  await postAccepted(t, head, `${one}/edit`, auditMeetingInput({minutes: 'ที่หัวหน้าแก้', version: '1'}))
+  await postAndAssertAccepted(t, head, `${one}/edit`, auditMeetingInput({minutes: 'ที่หัวหน้าแก้', version: '1'}))
   const late = await aide.client.post(`${one}/edit`, auditMeetingInput({minutes: 'ที่ปิติแก้', version: '1'}))
   t.is(late.status, 409)
   t.regex(late.text, /ที่หัวหน้าแก้/)
   t.regex(late.text, /<textarea[^>]*>\s*ที่ปิติแก้/)
   t.regex((await aide.client.get(`${one}/print`)).text, /รายงานการประชุมเปิดการตรวจสอบ[\s\S]*12 มกราคม พ\.ศ\. 2570/)
-  await postAccepted(t, aide, `${one}/removal`)
+  await postAndAssertAccepted(t, aide, `${one}/removal`)
   t.is((await readPageJson(aide, base)).total, 1)
 })
 
@@ -43,8 +43,8 @@ test('auditors record their own time in quarter hours, the chief auditor records
     const wrong = await aide.client.post(base, hours({hours: typed}))
     t.is(wrong.status, 422, typed)
   }
-  await postAccepted(t, aide, base, hours())
-  await postAccepted(t, aide, base, hours({hours: '๓:๓๐', workedOn: '13/1/2570'}))
+  await postAndAssertAccepted(t, aide, base, hours())
+  await postAndAssertAccepted(t, aide, base, hours({hours: '๓:๓๐', workedOn: '13/1/2570'}))
   t.is((await aide.client.post(base, hours({officialId: headId}))).status, 403)
   t.is((await aide.client.post(base, hours({workedOn: '16/1/2570'}))).status, 422, 'to come')
   t.regex(
@@ -52,7 +52,7 @@ test('auditors record their own time in quarter hours, the chief auditor records
     /ไม่ได้อยู่ในคณะผู้ตรวจสอบ/,
   )
   t.regex(extractFormErrors((await aide.client.post(base, hours({hours: '24'}))).text), /24 ชั่วโมง/)
-  await postAccepted(t, head, base, hours({officialId: aideId, workedOn: '12/1/2570', hours: '7'}))
+  await postAndAssertAccepted(t, head, base, hours({officialId: aideId, workedOn: '12/1/2570', hours: '7'}))
   const page = await readPageJson(aide, base)
   t.like(
     page.people.find(({name}: {name: string}) => /ปิติ/.test(name)),
@@ -61,14 +61,14 @@ test('auditors record their own time in quarter hours, the chief auditor records
   t.regex(page.lead, /14 ชั่วโมง คิดเป็น 2 คนวัน จากแผน 20 คนวัน/)
   const [mine] = page.items
   t.is((await aide.client.post(mine.removal, {reason: ''})).status, 422)
-  await postAccepted(t, aide, mine.removal, {reason: 'บันทึกผิดงาน'})
+  await postAndAssertAccepted(t, aide, mine.removal, {reason: 'บันทึกผิดงาน'})
   t.is((await readPageJson(aide, base)).total, 2)
 })
 
 test('a time entry older than thirty days cannot be removed', async (t) => {
   const {aide, address: path} = await setUpEngagementWithTeam(t, {today: '2027-03-15'})
   const base = `${path}/hours`
-  await postAccepted(t, aide, base, {workedOn: '10/2/2570', hours: '1', what: 'วางแผน'})
+  await postAndAssertAccepted(t, aide, base, {workedOn: '10/2/2570', hours: '1', what: 'วางแผน'})
   const {items} = await readPageJson(aide, base)
   t.is(items[0].removal, null)
   t.is((await aide.client.post(`${base}/${items[0].id}/removal`, {reason: 'ผิด'})).status, 409)

@@ -6,7 +6,7 @@ import {
   fetchPageText,
   setUpFindingResponses,
 } from '../../../../support/answers.ts'
-import {extractFormErrors, postAccepted, readPageJson} from '../../../../support/audit/audit-plans.ts'
+import {extractFormErrors, postAndAssertAccepted, readPageJson} from '../../../../support/audit/audit-plans.ts'
 import {findingResponseInput} from '../../../../support/audit/follow-up.ts'
 import {
   createEngagementInState,
@@ -20,7 +20,7 @@ test('a file uploaded by the auditee can be linked as evidence, with its origin 
   const office = await setUpFindingResponses(t)
   const {deps, address: path, auditor, chief, contact, stranger} = office
   const [id = '', other = ''] = await office.several('เรื่องหนึ่ง', 'เรื่องสอง')
-  await postAccepted(t, auditor, `${path}/requests`, {
+  await postAndAssertAccepted(t, auditor, `${path}/requests`, {
     what: 'สัญญาจ้าง',
     letter: 'ก',
     askedOn: '15/1/2570',
@@ -35,7 +35,7 @@ test('a file uploaded by the auditee can be linked as evidence, with its origin 
     findingResponseInput(),
     buildTextUpload('ยังไม่ยืนยัน.txt'),
   )
-  const paper = await postAccepted(t, auditor, `${path}/papers`, {...workingPaperInput, reference: 'A-1'})
+  const paper = await postAndAssertAccepted(t, auditor, `${path}/papers`, {...workingPaperInput, reference: 'A-1'})
   const form = (await readPageJson(auditor, paper)).useSent
   const offered = async (at: string): Promise<Choice[]> => (await readPageJson(chief, at)).form.fields.sent.options
   const options = await offered(form)
@@ -49,7 +49,7 @@ test('a file uploaded by the auditee can be linked as evidence, with its origin 
   const stored = () => deps.db.selectFrom('file').select('id').orderBy('id').execute()
   const before = await stored()
   const sent = options.map(({value}) => value)
-  await postAccepted(t, auditor, form, {sent})
+  await postAndAssertAccepted(t, auditor, form, {sent})
   const {evidence} = await readPageJson(auditor, paper)
   t.is(evidence[0].sha256, hash('sha256', buildTextUpload('สัญญา.txt').bytes))
   t.regex(evidence[0].origin, /^ได้รับตามคำขอเอกสาร “สัญญาจ้าง” ส่งโดย ผู้ประสานงาน เมื่อ/)
@@ -61,12 +61,12 @@ test('a file uploaded by the auditee can be linked as evidence, with its origin 
   t.is((await reviewer.client.get(evidence[0].href)).text, 'เนื้อหาของ สัญญา.txt')
   t.is((await reviewer.client.get(`/files/${sent[2]}`)).status, 404)
   for (const who of [contact, stranger]) t.is((await who.client.get(evidence[0].href)).status, 404)
-  await postAccepted(t, auditor, evidence[0].removal.action)
+  await postAndAssertAccepted(t, auditor, evidence[0].removal.action)
   t.deepEqual(await stored(), before, 'nothing was copied, and the agency keeps what it sent')
 
   const later = async (agency: string) => {
     const engagement = await createEngagementInState(deps, office.unit, agency, 'fieldwork')
-    return `${await postAccepted(t, chief, `/audit/engagements/${engagement}/papers`, {...workingPaperInput, reference: 'A-1'})}/evidence/sent`
+    return `${await postAndAssertAccepted(t, chief, `/audit/engagements/${engagement}/papers`, {...workingPaperInput, reference: 'A-1'})}/evidence/sent`
   }
   t.regex(await fetchPageText(chief, await later(office.agency)), /ผล\.txt.*ในงานตรวจสอบ “ตรวจสอบการเบิกจ่าย”/)
   const elsewhere = await later(office.id('สำนักงานที่ดินจังหวัดมุกดาหาร'))

@@ -3,7 +3,12 @@ import {can} from '#core'
 import {newId} from '#lib'
 import {accessByRoute} from '../../../../support/addresses.ts'
 import {resubmitForm} from '../../../../support/audit/audit-corrections.ts'
-import {extractFormErrors, idFromPath, postAccepted, readPageJson} from '../../../../support/audit/audit-plans.ts'
+import {
+  extractFormErrors,
+  idFromPath,
+  postAndAssertAccepted,
+  readPageJson,
+} from '../../../../support/audit/audit-plans.ts'
 import {setUpOpenedEngagement} from '../../../../support/audit/engagements.ts'
 import {onceOf} from '../../../../support/database.ts'
 import {insertTestOfficial} from '../../../../support/personnel/officials.ts'
@@ -25,7 +30,7 @@ async function office(t: ExecutionContext) {
       toDay: '',
       ...more,
     })
-  const other = await postAccepted(t, chief, '/audit/engagements', {
+  const other = await postAndAssertAccepted(t, chief, '/audit/engagements', {
     title: 'ตรวจสอบกรณีร้องเรียน',
     agencyId: agency,
     kind: 'special',
@@ -113,7 +118,7 @@ onceOf(test)(
 test('a peer reviewer cannot see the impairments of the unit’s auditors', async (t) => {
   const {peer, name, auditor, engagement} = await office(t)
   await name(peer)
-  await postAccepted(t, auditor, `${engagement}/team/impairments`, {what: 'เหตุที่ไม่ควรรู้', declaredOn: today})
+  await postAndAssertAccepted(t, auditor, `${engagement}/team/impairments`, {what: 'เหตุที่ไม่ควรรู้', declaredOn: today})
   const page = await readPageJson(peer, `${engagement}/team`)
   t.deepEqual(page.independence, [])
   t.regex((await auditor.client.get(`${engagement}/team`)).text, /เหตุที่ไม่ควรรู้/)
@@ -159,7 +164,7 @@ test('ending a peer reviewer’s appointment removes access, and the appointment
   t.is((await chief.client.get(line.end)).status, 200)
   t.is((await auditor.client.post(line.end, {reason: 'x', version: '1'})).status, 403)
   t.is((await chief.client.post(line.end, {reason: '', version: '1'})).status, 422)
-  await postAccepted(t, chief, line.end, {reason: 'สอบทานเสร็จแล้ว', version: '1'})
+  await postAndAssertAccepted(t, chief, line.end, {reason: 'สอบทานเสร็จแล้ว', version: '1'})
   t.is((await chief.client.post(line.end, {reason: 'x', version: '2'})).status, 409)
   t.is((await peer.client.get(engagement)).status, 404)
   t.is((await peer.client.get('/audit/engagements')).status, 404)
@@ -172,11 +177,11 @@ test('ending a peer reviewer’s appointment removes access, and the appointment
 test('a peer reviewer’s appointment can be ended after the engagement was cancelled', async (t) => {
   const {chief, peer, name, engagement} = await office(t)
   await name(peer)
-  await postAccepted(t, chief, `${engagement}/cancellation`, {reason: 'เลื่อนไปปีหน้า', version: '1'})
+  await postAndAssertAccepted(t, chief, `${engagement}/cancellation`, {reason: 'เลื่อนไปปีหน้า', version: '1'})
   t.is((await peer.client.get(engagement)).status, 200)
   t.is((await chief.client.post(`${engagement}/team/peers`, {accountName: 'x'})).status, 422)
   const [line] = (await readPageJson(chief, `${engagement}/team`)).peers
-  await postAccepted(t, chief, line.end, {reason: 'งานยกเลิก', version: '1'})
+  await postAndAssertAccepted(t, chief, line.end, {reason: 'งานยกเลิก', version: '1'})
   t.is((await peer.client.get(engagement)).status, 404)
 })
 

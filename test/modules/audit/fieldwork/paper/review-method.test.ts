@@ -3,13 +3,13 @@ import fc from 'fast-check'
 import {
   findAvailableReviewMethod,
   listReviewMethodStatuses,
-  type ReviewParams,
+  type ReviewerEligibilityParams,
 } from '#modules/audit/fieldwork/programme/review-method.ts'
 
 const somchai = {accountId: 'somchai', officialId: 'o-somchai'}
 const malee = {accountId: 'malee', officialId: 'o-malee'}
 
-const asked = (more: Partial<ReviewParams> = {}): ReviewParams => ({
+const asked = (more: Partial<ReviewerEligibilityParams> = {}): ReviewerEligibilityParams => ({
   auditors: [somchai, malee],
   preparerIds: ['somchai'],
   peers: [],
@@ -18,7 +18,7 @@ const asked = (more: Partial<ReviewParams> = {}): ReviewParams => ({
   secondLookDays: 3,
   ...more,
 })
-const openWays = (of: ReviewParams) =>
+const openWays = (of: ReviewerEligibilityParams) =>
   listReviewMethodStatuses(of)
     .filter(({open}) => open)
     .map(({way}) => way)

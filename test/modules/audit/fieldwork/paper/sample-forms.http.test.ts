@@ -6,8 +6,8 @@ import {onceOf} from '../../../../support/database.ts'
 import {answerImportQuestions, layoutCombinations} from '../../../../support/formats/table-answers.ts'
 import {
   applyTableLayouts,
-  type CleanTable,
   type Layout,
+  type TableHeadingsAndRows,
   tableLayouts,
   writeThirdPartyWorkbook,
 } from '../../../../support/formats/table-forms.ts'
@@ -15,7 +15,7 @@ import {quick} from '../../../../support/marks.ts'
 
 const once = onceOf(test)
 const items = Array.from({length: 12}, (_, at) => `ฎ.${at + 1}/2570`)
-const register: CleanTable = {
+const register: TableHeadingsAndRows = {
   headings: ['เลขที่ฎีกา', 'รายการ', 'จำนวนเงิน'],
   rows: items.map((item, at) => [item, 'ค่าวัสดุ', 500 + at]),
 }
@@ -24,7 +24,7 @@ async function desk(t: ExecutionContext) {
   const {auditor, paper, read} = await workingPaperOffice(t)
   const path = await paper()
   const {client} = auditor
-  async function send(table: CleanTable, forms: Layout[], more = {}) {
+  async function send(table: TableHeadingsAndRows, forms: Layout[], more = {}) {
     const version = String((await read(auditor, path)).version)
     const fields = {population: 'workbook', method: 'random', size: '4', seed: '7', version, ...more}
     return client.upload(`${path}/sample`, fields, {
@@ -36,7 +36,7 @@ async function desk(t: ExecutionContext) {
   return {client, address: path, send, sample: async () => (await read(auditor, path)).sample}
 }
 
-const linesOf = (table: CleanTable, forms: Layout[], heading: string) =>
+const linesOf = (table: TableHeadingsAndRows, forms: Layout[], heading: string) =>
   populationFromTable(
     readTable(applyTableLayouts(table, forms), buildPopulationImportForm(heading), {today: '2026-12-01'}),
     '',

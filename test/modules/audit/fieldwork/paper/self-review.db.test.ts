@@ -13,7 +13,7 @@ import {drawWorkingPaperSample} from '#modules/audit/fieldwork/paper/sample.acti
 import {createWorkingPaper, editWorkingPaper} from '#modules/audit/fieldwork/paper/working-paper.actions.ts'
 import {workingPaperSelfReviewChecklist} from '#modules/audit/fieldwork/paper/working-paper.ts'
 import {createExternalPeer, workingPaperInput, workingPaperOffice} from '../../../../support/audit/working-papers.ts'
-import {propertyRunCount} from '../../../../support/database.ts'
+import {getPropertyTestRunCount} from '../../../../support/database.ts'
 
 const days = ['2027-01-15', '2027-01-17', '2027-01-18', '2027-01-25']
 const verbs = ['edit', 'sample', 'sign', 'review', 'note', 'answer', 'clear', 'leave', 'return'] as const
@@ -146,7 +146,7 @@ test('no sequence of allowed actions lets a co-author review a working paper, ex
         } else t.false(hands.has(person.accountId), `${last?.way} by who had a hand in it`)
       }
     }),
-    {numRuns: propertyRunCount(150), examples: [signedThen([], 1), signedThen([1], 2), signedThen([1, 2], 0)]},
+    {numRuns: getPropertyTestRunCount(150), examples: [signedThen([], 1), signedThen([1], 2), signedThen([1, 2], 0)]},
   )
   t.deepEqual([...seen].sort(), ['colleague', 'peer', 'second-look'], 'every way was gone')
 })

@@ -2,9 +2,9 @@ import test from 'ava'
 import fc from 'fast-check'
 import {Refusal} from '#lib'
 import type {AuditProcedureTable, SignOffTable} from '#modules/audit/fieldwork/engagement/tables.ts'
-import {programmeContent} from '#modules/audit/fieldwork/programme/programme.ts'
+import {serialiseProgrammeForSignature} from '#modules/audit/fieldwork/programme/programme.ts'
 import {
-  findProgrammeReturn,
+  findProgrammeReturnForRevision,
   findProgrammeSubmission,
   programmePreparerIds,
   programmeState,
@@ -65,7 +65,10 @@ test('a co-author of a work programme can approve it only by a self-check, and o
       account,
       fc.constantFrom('2027-01-15', '2027-01-17', '2027-01-18', '2027-03-01'),
       (rows, submitter, auditors, peers, who, today) => {
-        const signed = {procedures: rows, signOffs: [signature('preparer', submitter, programmeContent(rows))]}
+        const signed = {
+          procedures: rows,
+          signOffs: [signature('preparer', submitter, serialiseProgrammeForSignature(rows))],
+        }
         const hands = new Set([
           submitter,
           ...rows.flatMap(({draftedBy, redraftedBy}) => [draftedBy, ...JSON.parse(redraftedBy ?? '[]')]),
@@ -99,8 +102,8 @@ test('a programme’s sign-off stays valid when assignees or due dates change, b
   fc.assert(
     fc.property(procedures, account, (rows, who) => {
       const signOffs = [
-        signature('preparer', who, programmeContent(rows)),
-        signature('reviewer', who, programmeContent(rows)),
+        signature('preparer', who, serialiseProgrammeForSignature(rows)),
+        signature('reviewer', who, serialiseProgrammeForSignature(rows)),
       ]
       t.is(programmeState({procedures: rows, signOffs}), 'approved')
       const given = rows.map((row) => ({...row, officialId: 'ปิติ', dueOn: '2027-02-01', notDoneReason: 'ไม่มีรายการ'}))
@@ -114,16 +117,16 @@ test('a programme’s sign-off stays valid when assignees or due dates change, b
 test('a work programme that the reviewer sent back regains the submitted status only after it is edited and signed again', (t) => {
   fc.assert(
     fc.property(procedures, account, account, (rows, who, other) => {
-      const content = programmeContent(rows)
+      const content = serialiseProgrammeForSignature(rows)
       const signOffs = [signature('preparer', who, content), signature('returner', other, content)]
       t.is(programmeState({procedures: rows, signOffs}), 'returned')
       t.is(findProgrammeSubmission({procedures: rows, signOffs}), undefined)
       const reworded = rows.map((row, at) => (at === 0 ? {...row, what: `${row.what} อีก`} : row))
       t.is(programmeState({procedures: reworded, signOffs}), 'changed')
-      t.is(findProgrammeReturn({procedures: reworded, signOffs})?.accountId, other)
-      const next = [...signOffs, signature('preparer', who, programmeContent(reworded))]
+      t.is(findProgrammeReturnForRevision({procedures: reworded, signOffs})?.accountId, other)
+      const next = [...signOffs, signature('preparer', who, serialiseProgrammeForSignature(reworded))]
       t.is(programmeState({procedures: reworded, signOffs: next}), 'submitted')
-      t.is(findProgrammeReturn({procedures: reworded, signOffs: next}), undefined)
+      t.is(findProgrammeReturnForRevision({procedures: reworded, signOffs: next}), undefined)
     }),
   )
 })

@@ -2,7 +2,7 @@ import test from 'ava'
 import {newId} from '#lib'
 import {programmeSelfCheckItems} from '#modules/audit/fieldwork/programme/programme-review.ts'
 import {depsWithDatabase, serve} from '../../../../support/app.ts'
-import {extractFormErrors, postAccepted, readPageJson} from '../../../../support/audit/audit-plans.ts'
+import {extractFormErrors, postAndAssertAccepted, readPageJson} from '../../../../support/audit/audit-plans.ts'
 import {
   createPeerReviewer,
   openTestEngagement,
@@ -28,34 +28,37 @@ const items = async (who: Parameters<typeof readPageJson>[0], base: string): Pro
 
 /** Submits a review of the work programme, for the version that the review form currently displays. */
 async function review(
-  t: Parameters<typeof postAccepted>[0],
-  who: Parameters<typeof postAccepted>[1],
+  t: Parameters<typeof postAndAssertAccepted>[0],
+  who: Parameters<typeof postAndAssertAccepted>[1],
   base: string,
   more = {},
 ) {
   const {hidden} = await readPageJson(who, `${base}/review`)
-  return postAccepted(t, who, `${base}/review`, {content: hidden[0].value, note: '', ...more})
+  return postAndAssertAccepted(t, who, `${base}/review`, {content: hidden[0].value, note: '', ...more})
 }
 
 test('procedures can be added, reordered and marked as not done, and a procedure with a working paper cannot be deleted', async (t) => {
   const {deps, head, aide, aideId, base, engagement, unit} = await setUpEngagementWithTeam(t)
-  await postAccepted(t, aide, `${base}/procedures`, procedureInput({officialId: aideId, dueOn: '30/1/2570'}))
-  await postAccepted(t, aide, `${base}/procedures`, procedureInput({subject: 'เงินยืม', dueOn: '10/1/2570'}))
+  await postAndAssertAccepted(t, aide, `${base}/procedures`, procedureInput({officialId: aideId, dueOn: '30/1/2570'}))
+  await postAndAssertAccepted(t, aide, `${base}/procedures`, procedureInput({subject: 'เงินยืม', dueOn: '10/1/2570'}))
   const [first, second] = await items(aide, base)
   t.like(first, {subject: 'การจัดซื้อจัดจ้าง', progress: {label: 'ยังไม่เริ่ม'}})
   t.regex(first?.who ?? '', /ปิติ/)
   t.is(second?.progress.label, 'เกินกำหนด')
   t.regex((await aide.client.get(base)).text, /aria-label="เลื่อน “การจัดซื้อจัดจ้าง” ลง"[\s\S]*aria-label="เลื่อน “เงินยืม” ขึ้น"/)
-  await postAccepted(t, aide, `${base}/procedures/${second?.id}/position`, {to: 'up'})
+  await postAndAssertAccepted(t, aide, `${base}/procedures/${second?.id}/position`, {to: 'up'})
   t.deepEqual(
     (await items(aide, base)).map(({subject}) => subject),
     ['เงินยืม', 'การจัดซื้อจัดจ้าง'],
   )
   t.is((await aide.client.post(`${base}/procedures/${second?.id}/position`, {to: 'up'})).status, 409)
   t.is((await aide.client.post(`${base}/procedures/${second?.id}/not-done`, {reason: '', version: '1'})).status, 422)
-  await postAccepted(t, aide, `${base}/procedures/${second?.id}/not-done`, {reason: 'ไม่มีเงินยืมในปีนี้', version: '1'})
+  await postAndAssertAccepted(t, aide, `${base}/procedures/${second?.id}/not-done`, {
+    reason: 'ไม่มีเงินยืมในปีนี้',
+    version: '1',
+  })
   t.is((await items(aide, base))[0]?.progress.label, 'ไม่ได้ดำเนินการ')
-  await postAccepted(t, aide, `${base}/procedures/${second?.id}/not-done/removal`, {version: '2'})
+  await postAndAssertAccepted(t, aide, `${base}/procedures/${second?.id}/not-done/removal`, {version: '2'})
   await writeEngagementFixture(deps, (tx) =>
     tx.db
       .insertInto('workingPaper')
@@ -78,7 +81,7 @@ test('procedures can be added, reordered and marked as not done, and a procedure
   const rests = (await items(head, base)).find(({id}) => id === first?.id)
   t.like(rests, {progress: {label: 'กำลังดำเนินการ'}, removal: null})
   t.is((await head.client.post(`${base}/procedures/${first?.id}/removal`)).status, 409)
-  await postAccepted(t, head, `${base}/procedures/${second?.id}/removal`)
+  await postAndAssertAccepted(t, head, `${base}/procedures/${second?.id}/removal`)
   t.is((await items(head, base)).length, 1)
   const html = (await aide.client.get(base)).text
   t.regex(html, /A-1 ตรวจสัญญา/)
@@ -88,20 +91,20 @@ test('procedures can be added, reordered and marked as not done, and a procedure
 
 test('an engagement’s history names the edited procedure and shows only the changed fields', async (t) => {
   const {aide, address, base} = await setUpEngagementWithTeam(t)
-  await postAccepted(t, aide, `${base}/procedures`, procedureInput())
-  await postAccepted(t, aide, `${base}/procedures`, procedureInput({subject: 'เงินยืม'}))
+  await postAndAssertAccepted(t, aide, `${base}/procedures`, procedureInput())
+  await postAndAssertAccepted(t, aide, `${base}/procedures`, procedureInput({subject: 'เงินยืม'}))
   const second = (await items(aide, base))[1]
   const edit = procedureInput({subject: 'เงินยืม', sample: 'ทุกสัญญา', version: '1'})
-  await postAccepted(t, aide, `${base}/procedures/${second?.id}/edit`, edit)
+  await postAndAssertAccepted(t, aide, `${base}/procedures/${second?.id}/edit`, edit)
   const [{note}] = (await readPageJson(aide, address)).history
   t.is(note, 'เรื่องที่ตรวจสอบ: เงินยืม · ตัวอย่าง: สุ่ม 20 ฉบับ → ทุกสัญญา')
 })
 
 test('when two users edit one procedure at once, the conflict page shows both texts', async (t) => {
   const {head, aide, base} = await setUpEngagementWithTeam(t)
-  await postAccepted(t, aide, `${base}/procedures`, procedureInput())
+  await postAndAssertAccepted(t, aide, `${base}/procedures`, procedureInput())
   const [row] = await items(aide, base)
-  await postAccepted(
+  await postAndAssertAccepted(
     t,
     head,
     `${base}/procedures/${row?.id}/edit`,
@@ -134,9 +137,9 @@ test('all errors of a procedure are reported together, and its assignee must be 
 test('a co-author cannot approve a work programme, and no self-check is allowed while a colleague can review it', async (t) => {
   const {head, aide, aideId, base, notify, state} = await setUpEngagementWithTeam(t)
   await notify()
-  await postAccepted(t, aide, `${base}/procedures`, procedureInput({officialId: aideId}))
+  await postAndAssertAccepted(t, aide, `${base}/procedures`, procedureInput({officialId: aideId}))
   t.is((await head.client.post(`${base}/review`, {content: '', note: ''})).status, 409, 'not submitted yet')
-  await postAccepted(t, aide, `${base}/submission`)
+  await postAndAssertAccepted(t, aide, `${base}/submission`)
   t.is((await aide.client.post(`${base}/submission`)).status, 409, 'signed already')
   const own = await aide.client.post(`${base}/review`, {content: '', note: ''})
   t.is(own.status, 403)
@@ -153,7 +156,7 @@ test('a co-author cannot approve a work programme, and no self-check is allowed 
   t.is(await state(), 'programme-approved')
   t.like(await readPageJson(head, base), {state: {label: 'อนุมัติแล้ว'}})
   const [row] = await items(aide, base)
-  await postAccepted(
+  await postAndAssertAccepted(
     t,
     head,
     `${base}/procedures/${row?.id}/edit`,
@@ -163,7 +166,7 @@ test('a co-author cannot approve a work programme, and no self-check is allowed 
     state: {label: 'แก้ไขหลังลงนาม'},
     notice: {title: 'มีการแก้ไขแนวการตรวจสอบหลังจากลงนาม'},
   })
-  await postAccepted(t, aide, `${base}/submission`)
+  await postAndAssertAccepted(t, aide, `${base}/submission`)
   const both = await head.client.post(`${base}/review`, {content: '', note: ''})
   t.is(both.status, 409, 'now the head wrote some of it too')
   t.regex(both.text, /ทบทวนซ้ำด้วยตนเองได้ตั้งแต่/)
@@ -172,8 +175,8 @@ test('a co-author cannot approve a work programme, and no self-check is allowed 
 test('a reviewer returns a programme with a comment, which stays visible until the next version is submitted', async (t) => {
   const {head, aide, aideId, base, notify, state} = await setUpEngagementWithTeam(t)
   await notify()
-  await postAccepted(t, aide, `${base}/procedures`, procedureInput({officialId: aideId}))
-  await postAccepted(t, aide, `${base}/submission`)
+  await postAndAssertAccepted(t, aide, `${base}/procedures`, procedureInput({officialId: aideId}))
+  await postAndAssertAccepted(t, aide, `${base}/submission`)
   t.regex((await readPageJson(head, base.replace('/programme', ''))).gate.title, /^ขั้นต่อไป: ไปที่แนวการตรวจสอบ$/)
   t.is((await aide.client.get(`${base}/return`)).status, 403, 'his own')
   const isTold = async (who: typeof head) =>
@@ -187,7 +190,7 @@ test('a reviewer returns a programme with a comment, which stays visible until t
   const {hidden} = await readPageJson(head, page.sendBack)
   t.is((await head.client.post(page.sendBack, {content: hidden[0].value, note: ''})).status, 422)
   t.is((await head.client.post(page.sendBack, {content: 'x', note: 'เพิ่มตัวอย่าง'})).status, 409, 'changed since seen')
-  await postAccepted(t, head, page.sendBack, {content: hidden[0].value, note: 'เพิ่มตัวอย่างเป็น 40 ฉบับ'})
+  await postAndAssertAccepted(t, head, page.sendBack, {content: hidden[0].value, note: 'เพิ่มตัวอย่างเป็น 40 ฉบับ'})
   t.is(await state(), 'notified')
   const returned = await readPageJson(aide, base)
   t.like(returned, {state: {label: 'ส่งคืนให้แก้ไข'}, notice: {text: 'เพิ่มตัวอย่างเป็น 40 ฉบับ'}, submit: null, review: null})
@@ -199,14 +202,14 @@ test('a reviewer returns a programme with a comment, which stays visible until t
     'not before the next version',
   )
   const [row] = await items(aide, base)
-  await postAccepted(
+  await postAndAssertAccepted(
     t,
     aide,
     `${base}/procedures/${row?.id}/edit`,
     procedureInput({officialId: aideId, sample: 'สุ่ม 40 ฉบับ', version: '1'}),
   )
   t.is((await readPageJson(aide, base)).notice.text, 'เพิ่มตัวอย่างเป็น 40 ฉบับ', 'still there while he writes')
-  await postAccepted(t, aide, `${base}/submission`)
+  await postAndAssertAccepted(t, aide, `${base}/submission`)
   t.like(await readPageJson(head, base), {state: {label: 'รอสอบทาน'}, notice: null})
   await review(t, head, base)
   t.is(await state(), 'programme-approved')
@@ -215,14 +218,14 @@ test('a reviewer returns a programme with a comment, which stays visible until t
 test('changing a procedure’s assignee or due date needs no new sign-off, and approving outdated content is rejected', async (t) => {
   const {head, aide, aideId, headId, base, notify} = await setUpEngagementWithTeam(t)
   await notify()
-  await postAccepted(t, aide, `${base}/procedures`, procedureInput({officialId: aideId}))
-  await postAccepted(t, aide, `${base}/submission`)
+  await postAndAssertAccepted(t, aide, `${base}/procedures`, procedureInput({officialId: aideId}))
+  await postAndAssertAccepted(t, aide, `${base}/submission`)
   const stale = await head.client.post(`${base}/review`, {content: 'x', note: 'เห็นชอบ'})
   t.is(stale.status, 409)
   t.regex(stale.text, /แนวการตรวจสอบถูกแก้ไขหลังจากที่ท่านเปิดหน้านี้/)
   t.regex(stale.text, /เห็นชอบ/)
   const [row] = await items(aide, base)
-  await postAccepted(
+  await postAndAssertAccepted(
     t,
     head,
     `${base}/procedures/${row?.id}/edit`,
@@ -235,34 +238,39 @@ test('changing a procedure’s assignee or due date needs no new sign-off, and a
 test('a programme approved with an unassigned procedure takes effect as soon as the procedure is assigned', async (t) => {
   const {head, aide, aideId, base, notify, state} = await setUpEngagementWithTeam(t)
   await notify()
-  await postAccepted(t, aide, `${base}/procedures`, procedureInput())
-  await postAccepted(t, aide, `${base}/submission`)
+  await postAndAssertAccepted(t, aide, `${base}/procedures`, procedureInput())
+  await postAndAssertAccepted(t, aide, `${base}/submission`)
   await review(t, head, base)
   t.is(await state(), 'notified')
   t.like(await readPageJson(head, base), {notice: {title: 'ลงนามอนุมัติแล้ว แต่ยังไม่มีผลเพราะ'}})
   t.is((await head.client.post(`${base}/effect`)).status, 409)
   const [row] = await items(aide, base)
-  await postAccepted(t, aide, `${base}/procedures/${row?.id}/edit`, procedureInput({officialId: aideId, version: '1'}))
+  await postAndAssertAccepted(
+    t,
+    aide,
+    `${base}/procedures/${row?.id}/edit`,
+    procedureInput({officialId: aideId, version: '1'}),
+  )
   t.is(await state(), 'programme-approved')
 })
 
 test('a programme approved before the audit notice was sent is put into effect manually afterwards', async (t) => {
   const {head, aide, aideId, base, notify, state} = await setUpEngagementWithTeam(t)
-  await postAccepted(t, aide, `${base}/procedures`, procedureInput({officialId: aideId}))
-  await postAccepted(t, aide, `${base}/submission`)
+  await postAndAssertAccepted(t, aide, `${base}/procedures`, procedureInput({officialId: aideId}))
+  await postAndAssertAccepted(t, aide, `${base}/submission`)
   await review(t, head, base)
   t.is(await state(), 'planned')
   await notify()
   t.truthy((await readPageJson(aide, base)).effect)
-  await postAccepted(t, aide, `${base}/effect`)
+  await postAndAssertAccepted(t, aide, `${base}/effect`)
   t.is(await state(), 'programme-approved')
 })
 
 test('a sole auditor can self-check a programme only after the waiting period, and must complete the whole checklist', async (t) => {
   const {deps, head, headId, base, notify, state} = await setUpEngagementWithTeam(t, {alone: true})
   await notify()
-  await postAccepted(t, head, `${base}/procedures`, procedureInput({officialId: headId}))
-  await postAccepted(t, head, `${base}/submission`)
+  await postAndAssertAccepted(t, head, `${base}/procedures`, procedureInput({officialId: headId}))
+  await postAndAssertAccepted(t, head, `${base}/submission`)
   const early = await head.client.post(`${base}/review`, {content: '', note: ''})
   t.is(early.status, 409)
   t.regex(early.text, /ทบทวนซ้ำด้วยตนเองได้ตั้งแต่/)
@@ -286,8 +294,8 @@ test('a sole auditor’s programme is reviewed by a peer reviewer, who can read 
   const {deps, head, headId, base, notify, state, engagement, unit, agency} = office
   const other = await openTestEngagement(deps, head.caller, unit, agency, 'งานอื่น')
   await notify()
-  await postAccepted(t, head, `${base}/procedures`, procedureInput({officialId: headId}))
-  await postAccepted(t, head, `${base}/submission`)
+  await postAndAssertAccepted(t, head, `${base}/procedures`, procedureInput({officialId: headId}))
+  await postAndAssertAccepted(t, head, `${base}/submission`)
   const peer = await createPeerReviewer(deps, head.client, engagement)
   t.is((await peer.client.get(`/audit/engagements/${other}/programme`)).status, 404)
   t.is((await peer.client.get('/audit/procedures')).status, 404)
@@ -298,16 +306,16 @@ test('a sole auditor’s programme is reviewed by a peer reviewer, who can read 
   t.is((await peer.client.get(`${base}/procedures/new`)).status, 403)
   t.is((await head.client.post(`${base}/review`, {content: '', note: ''})).status, 403, 'a peer is there')
   const {hidden} = await readPageJson(peer, `${base}/return`)
-  await postAccepted(t, peer, `${base}/return`, {content: hidden[0].value, note: 'ระบุเกณฑ์ให้ครบ'})
+  await postAndAssertAccepted(t, peer, `${base}/return`, {content: hidden[0].value, note: 'ระบุเกณฑ์ให้ครบ'})
   t.like((await readPageJson(head, base)).signatures[0], {way: 'สอบทานโดยผู้ตรวจสอบจากภายนอก', note: 'ระบุเกณฑ์ให้ครบ'})
   const [row] = await items(head, base)
-  await postAccepted(
+  await postAndAssertAccepted(
     t,
     head,
     `${base}/procedures/${row?.id}/edit`,
     procedureInput({officialId: headId, what: 'ตามเกณฑ์', version: '1'}),
   )
-  await postAccepted(t, head, `${base}/submission`)
+  await postAndAssertAccepted(t, head, `${base}/submission`)
   await review(t, peer, base)
   t.is(await state(), 'programme-approved')
   t.like((await readPageJson(head, base)).signatures[0], {name: 'ผู้สอบทานจากนครพนม', holds: true})
@@ -316,8 +324,8 @@ test('a sole auditor’s programme is reviewed by a peer reviewer, who can read 
 test('an auditor who worked at the agency within the past year cannot review its programme, and the page gives the reason', async (t) => {
   const {deps, head, headId, aide, aideId, agency, base, notify, state} = await setUpEngagementWithTeam(t)
   await notify()
-  await postAccepted(t, aide, `${base}/procedures`, procedureInput({officialId: aideId}))
-  await postAccepted(t, aide, `${base}/submission`)
+  await postAndAssertAccepted(t, aide, `${base}/procedures`, procedureInput({officialId: aideId}))
+  await postAndAssertAccepted(t, aide, `${base}/submission`)
   await writeEngagementFixture(deps, (tx) =>
     tx.db.updateTable('officialPosting').set({unitId: agency}).where('officialId', '=', headId).execute(),
   )
@@ -332,7 +340,7 @@ test('an auditor who worked at the agency within the past year cannot review its
 
 test('the work programme is hidden from the auditee and HR, and is read-only for auditors outside the team', async (t) => {
   const {deps, aide, staff, unit, agency, base, address: path} = await setUpEngagementWithTeam(t)
-  await postAccepted(t, aide, `${base}/procedures`, procedureInput())
+  await postAndAssertAccepted(t, aide, `${base}/procedures`, procedureInput())
   const agencySide = [
     await staff('unit-head', 'คลังจังหวัด', {unitId: agency}),
     await staff('auditee-contact', 'ผู้ประสานงาน', {unitId: agency}),
@@ -353,32 +361,32 @@ test('the work programme is hidden from the auditee and HR, and is read-only for
 test('library procedures can be searched by subject and added to a programme, and the previous programme is copied in one step', async (t) => {
   const {deps, head, aide, aideId, unit, agency, base} = await setUpEngagementWithTeam(t)
   const library = '/audit/procedures'
-  await postAccepted(t, head, library, procedureInput({subject: 'ยานพาหนะ'}))
-  await postAccepted(t, head, library, procedureInput({subject: 'เงินยืม', what: 'ตรวจทะเบียนคุมเงินยืม'}))
+  await postAndAssertAccepted(t, head, library, procedureInput({subject: 'ยานพาหนะ'}))
+  await postAndAssertAccepted(t, head, library, procedureInput({subject: 'เงินยืม', what: 'ตรวจทะเบียนคุมเงินยืม'}))
   t.is((await head.client.post(library, procedureInput({subject: 'เงินยืม', what: 'ตรวจทะเบียนคุมเงินยืม'}))).status, 409)
   const found = await readPageJson(head, `${library}?q=${encodeURIComponent('ทะเบียนคุม')}`)
   t.is(found.total, 1)
   t.is((await readPageJson(head, `${library}?subject=${encodeURIComponent('ยานพาหนะ')}`)).total, 1)
   const all = (await readPageJson(head, library)).items as {id: string; subject: string}[]
   t.is((await aide.client.post(`${base}/library`, {})).status, 422)
-  await postAccepted(t, aide, `${base}/library`, {ids: all.map(({id}) => id)})
+  await postAndAssertAccepted(t, aide, `${base}/library`, {ids: all.map(({id}) => id)})
   t.deepEqual(
     (await items(aide, base)).map(({subject}) => subject),
     ['เงินยืม', 'ยานพาหนะ'],
   )
   t.is((await aide.client.post(`${base}/library`, {ids: all.map(({id}) => id)})).status, 409)
-  await postAccepted(t, head, `${library}/${all[0]?.id}/withdrawal`)
+  await postAndAssertAccepted(t, head, `${library}/${all[0]?.id}/withdrawal`)
   t.is((await readPageJson(head, library)).total, 1)
   t.is((await readPageJson(head, `${library}?state=withdrawn`)).total, 1)
   t.is((await aide.client.post(`${base}/library`, {ids: [all[0]?.id ?? '']})).status, 404)
-  await postAccepted(t, aide, `${base}/procedures`, procedureInput({officialId: aideId}))
+  await postAndAssertAccepted(t, aide, `${base}/procedures`, procedureInput({officialId: aideId}))
   const own = (await items(aide, base)).find(({subject}) => subject === 'การจัดซื้อจัดจ้าง')
-  await postAccepted(t, aide, `${base}/procedures/${own?.id}/library`)
+  await postAndAssertAccepted(t, aide, `${base}/procedures/${own?.id}/library`)
   t.is((await readPageJson(head, library)).total, 2)
   const next = `/audit/engagements/${await openTestEngagement(deps, head.caller, unit, agency, 'ครั้งต่อไป')}/programme`
   t.is((await readPageJson(aide, next)).copy, null, 'not on its team')
   t.truthy((await readPageJson(head, next)).copy)
-  await postAccepted(t, head, `${next}/copy`)
+  await postAndAssertAccepted(t, head, `${next}/copy`)
   t.is((await items(head, next)).length, 3)
   t.is((await readPageJson(head, next)).copy, null, 'it holds them all')
   t.is((await readPageJson(head, base)).copy, null, 'nothing came before')
@@ -386,14 +394,14 @@ test('library procedures can be searched by subject and added to a programme, an
 
 test('copying an audit procedure to the library or to a later audit clears its description of the population to be tested', async (t) => {
   const {deps, head, unit, agency, base} = await setUpEngagementWithTeam(t)
-  await postAccepted(t, head, `${base}/procedures`, procedureInput())
+  await postAndAssertAccepted(t, head, `${base}/procedures`, procedureInput())
   const [own] = await items(head, base)
   t.is(own?.population, 'สัญญา 120 ฉบับ')
-  await postAccepted(t, head, `${base}/procedures/${own?.id}/library`)
+  await postAndAssertAccepted(t, head, `${base}/procedures/${own?.id}/library`)
   const kept = (await readPageJson(head, '/audit/procedures')).items
   t.like(kept, [{population: null, sample: 'สุ่ม 20 ฉบับ'}])
   const next = `/audit/engagements/${await openTestEngagement(deps, head.caller, unit, agency, 'ครั้งต่อไป')}/programme`
-  await postAccepted(t, head, `${next}/copy`)
+  await postAndAssertAccepted(t, head, `${next}/copy`)
   t.like(await items(head, next), [{population: null, sample: 'สุ่ม 20 ฉบับ'}])
   t.regex((await head.client.get(next)).text, /ประชากร<\/dt><dd><span class="quiet">ยังไม่ระบุ/)
 })
@@ -406,7 +414,7 @@ test('a programme with a hundred more procedures takes no more queries', async (
     await aide.client.getJson(base)
     return counted.count()
   }
-  await postAccepted(t, aide, `${base}/procedures`, procedureInput())
+  await postAndAssertAccepted(t, aide, `${base}/procedures`, procedureInput())
   const few = await asked()
   await writeEngagementFixture(deps, async (tx) => {
     for (let at = 0; at < 100; at += 1)
@@ -430,10 +438,10 @@ test('a programme with a hundred more procedures takes no more queries', async (
 test('an audit procedure in the library can be edited, withdrawn and restored', async (t) => {
   const {head} = await setUpEngagementWithTeam(t)
   const library = '/audit/procedures'
-  await postAccepted(t, head, library, procedureInput({subject: 'ยานพาหนะ'}))
+  await postAndAssertAccepted(t, head, library, procedureInput({subject: 'ยานพาหนะ'}))
   const [{id}] = (await readPageJson(head, library)).items
-  await postAccepted(t, head, `${library}/${id}`, procedureInput({subject: 'เงินยืม', version: '1'}))
-  await postAccepted(t, head, `${library}/${id}/withdrawal`)
-  await postAccepted(t, head, `${library}/${id}/restoration`)
+  await postAndAssertAccepted(t, head, `${library}/${id}`, procedureInput({subject: 'เงินยืม', version: '1'}))
+  await postAndAssertAccepted(t, head, `${library}/${id}/withdrawal`)
+  await postAndAssertAccepted(t, head, `${library}/${id}/restoration`)
   t.like((await readPageJson(head, library)).items, [{id, subject: 'เงินยืม'}])
 })

@@ -1,5 +1,5 @@
 import test from 'ava'
-import {postAccepted, readPageJson} from '../../../../support/audit/audit-plans.ts'
+import {postAndAssertAccepted, readPageJson} from '../../../../support/audit/audit-plans.ts'
 import {engagementReadyForReport} from '../../../../support/audit/reports.ts'
 
 const sending = (more: Record<string, string | string[]> = {}) => ({
@@ -21,8 +21,13 @@ test('one form records that an audit report was sent to all its default recipien
   t.true(usual.every(({selected}: {selected: boolean}) => selected))
   const names = usual.map(({value}: {value: string}) => value)
   t.true(names.includes('สำนักงานคลังจังหวัดมุกดาหาร'), 'the agency by its own name')
-  await postAccepted(t, auditor, `${place}/report`, sending({recipients: names}))
-  await postAccepted(t, auditor, `${place}/report`, sending({others: 'ศาลากลางจังหวัด\n\nศาลากลางจังหวัด', way: 'by-hand'}))
+  await postAndAssertAccepted(t, auditor, `${place}/report`, sending({recipients: names}))
+  await postAndAssertAccepted(
+    t,
+    auditor,
+    `${place}/report`,
+    sending({others: 'ศาลากลางจังหวัด\n\nศาลากลางจังหวัด', way: 'by-hand'}),
+  )
   const page = await readPageJson(auditor, place)
   const report = page.papers.find(({paper}: {paper: string}) => paper === 'report')
   t.is(report.rows.length, 6)
@@ -52,5 +57,5 @@ test('a distribution is rejected before the document is issued, without recipien
   for (const end of ['', '/print', '/draft-report/new']) t.is((await head.client.get(place + end)).status, 404)
   await bring({state: 'closed', closedOn: '2027-01-15', reportDecidedOn: '2027-01-12'})
   t.is((await auditor.client.post(`${place}/report`, sending({others: 'ก'}))).status, 409)
-  await postAccepted(t, auditor, `${place}/follow-up-report`, sending({others: 'ก'}))
+  await postAndAssertAccepted(t, auditor, `${place}/follow-up-report`, sending({others: 'ก'}))
 })

@@ -4,7 +4,7 @@ import {pageText} from '../../../../support/audit/audit-figures.ts'
 import {
   idFromPath,
   instructionDecisionInput,
-  postAccepted,
+  postAndAssertAccepted,
   readPageJson,
 } from '../../../../support/audit/audit-plans.ts'
 import {writeFixture} from '../../../../support/audit/findings.ts'
@@ -32,7 +32,7 @@ async function proposed(t: ExecutionContext) {
   const [one = '', two = ''] = Object.keys(form.fields).filter((name) => name.includes('byWhen'))
   const orders = {[one]: '12/2/2570', [two]: '31/5/2570', [two.replace('byWhen', 'what')]: 'ให้เรียกเงินคืน'}
   await resubmitForm(t, chief, `${address}/reporting`, {...orders, summary: 'สรุป', propose: '', route: 'governor'})
-  const propose = () => postAccepted(t, chief, `${report}/proposal`, {route: 'governor', note: ''})
+  const propose = () => postAndAssertAccepted(t, chief, `${report}/proposal`, {route: 'governor', note: ''})
   const paper = await propose()
   return {
     ...office,
@@ -44,7 +44,7 @@ async function proposed(t: ExecutionContext) {
     turnTo: (day: string) => Object.assign(deps.clock, {today: () => day}),
     days: () => Promise.all([finding, second].map(async (each) => (await office.rowOf(each)).dueOn)),
     async extend(newDueOn: string) {
-      await postAccepted(t, head, `${ofAgency(finding)}/extension`, {newDueOn, words: 'รอเอกสาร'})
+      await postAndAssertAccepted(t, head, `${ofAgency(finding)}/extension`, {newDueOn, words: 'รอเอกสาร'})
       await resubmitForm(t, chief, `${finding}/extension`, {outcome: 'grant', words: 'สมควร'})
     },
     async verify() {
@@ -70,7 +70,7 @@ test('the report prints each order as one paragraph, and shows the order’s due
 
 test('an amended report and its covering letter show an extended deadline, and order no action on a closed finding', async (t) => {
   const {chief, governor, report, paper, propose, printed, days, extend, verify, close, turnTo} = await proposed(t)
-  await postAccepted(t, governor, `${paper}/signature`, instructionDecisionInput)
+  await postAndAssertAccepted(t, governor, `${paper}/signature`, instructionDecisionInput)
   await extend('31/8/2570')
   await verify()
   await close()
@@ -81,7 +81,7 @@ test('an amended report and its covering letter show an extended deadline, and o
   await resubmitForm(t, chief, edit, {
     findings: (await readPageJson(chief, edit)).form.fields.findings.options[0].value,
   })
-  await postAccepted(t, governor, `${await propose()}/signature`, instructionDecisionInput)
+  await postAndAssertAccepted(t, governor, `${await propose()}/signature`, instructionDecisionInput)
   t.deepEqual(await days(), ['2027-08-31', '2027-05-31'])
   for (const text of [await printed('print'), await printed('letter')]) {
     t.regex(text, /ขยายเวลาถึงวันที่ 31 สิงหาคม.*ข้อ 2 ข้อตรวจพบที่ 2 ยุติการติดตามแล้ว.{0,60}60,500/)
@@ -118,7 +118,7 @@ test('an order whose due date had already passed when it was signed does not cha
 
 test('the chief auditor can record a due date that the governor wrote in a comment, even if that date has passed', async (t) => {
   const {chief, governor, head, notice, report, paper, propose, printed, alerts, days, turnTo} = await proposed(t)
-  await postAccepted(t, governor, `${paper}/signature`, {
+  await postAndAssertAccepted(t, governor, `${paper}/signature`, {
     ...instructionDecisionInput,
     words: 'ข้อ 2 ให้เสร็จภายใน 15 มีนาคม',
   })
@@ -140,7 +140,7 @@ test('the chief auditor can record a due date that the governor wrote in a comme
   t.is((await chief.client.post(recordDay, {writtenDay: '16/3/2570', reason: 'แก้'})).status, 404)
   const ofDraft = (await readPageJson(chief, report)).orders[0].edit.replace(/edit$/, 'day')
   t.is((await chief.client.post(ofDraft, {writtenDay: '16/3/2570', reason: 'แก้'})).status, 409)
-  await postAccepted(t, governor, `${await propose()}/signature`, instructionDecisionInput)
+  await postAndAssertAccepted(t, governor, `${await propose()}/signature`, instructionDecisionInput)
   t.deepEqual(await days(), ['2027-02-12', '2027-03-15'])
 })
 

@@ -5,7 +5,7 @@ import {fetchPageText, setUpFindingResponses} from '../../../../support/answers.
 import {
   acknowledgeDecisionInput,
   instructionDecisionInput,
-  postAccepted,
+  postAndAssertAccepted,
   readPageJson,
 } from '../../../../support/audit/audit-plans.ts'
 import {insertTestWorkingPaper, writeFixture} from '../../../../support/audit/findings.ts'
@@ -42,7 +42,7 @@ test('lists and tables pasted into a finding or its response keep their formatti
 
 test('pasted lists and tables keep their formatting in a working paper and an urgent report', async (t) => {
   const {auditor, address, add} = await setUpFindingResponses(t)
-  const paper = await postAccepted(t, auditor, `${address}/papers`, {
+  const paper = await postAndAssertAccepted(t, auditor, `${address}/papers`, {
     reference: 'A-1',
     title: 'ฎีกา',
     result: pasted('พบ'),
@@ -79,12 +79,12 @@ async function decided(t: ExecutionContext, outcome: Record<string, string>) {
   const letter = `${report}/letter`
   await office.answers(await office.issued())
   const agencyId = office.id('สำนักงานที่ดินจังหวัดมุกดาหาร')
-  await postAccepted(t, auditor, `${report}/orders`, {agencyId, what: 'ให้เรียกเงินคืน', byWhen: '31/3/2570'})
+  await postAndAssertAccepted(t, auditor, `${report}/orders`, {agencyId, what: 'ให้เรียกเงินคืน', byWhen: '31/3/2570'})
   const decision = await office.sendsUp()
   t.is((await auditor.client.get(letter)).status, 404)
-  await postAccepted(t, office.governor, `${decision}/signature`, outcome)
+  await postAndAssertAccepted(t, office.governor, `${decision}/signature`, outcome)
   const sends = (number: string, others = 'สำนักงานคลังจังหวัดมุกดาหาร') =>
-    postAccepted(t, auditor, `${address}/distribution/report`, {
+    postAndAssertAccepted(t, auditor, `${address}/distribution/report`, {
       others,
       letter: number,
       sentOn: '15/1/2570',
@@ -113,12 +113,17 @@ test('a mistyped covering letter number is corrected in the distribution list, a
   const {auditor, chief, governor, address, report, letter, sends, sendsUp} = await decided(t, instructionDecisionInput)
   await sends('มห 2')
   await sends('มห 20')
-  await postAccepted(t, auditor, (await readPageJson(auditor, `${address}/distribution`)).papers[2].rows[0].mistake, {
-    reason: 'พิมพ์เลขผิด',
-  })
-  await postAccepted(t, chief, `${report}/revision`, {reason: 'แก้บทสรุป'})
+  await postAndAssertAccepted(
+    t,
+    auditor,
+    (await readPageJson(auditor, `${address}/distribution`)).papers[2].rows[0].mistake,
+    {
+      reason: 'พิมพ์เลขผิด',
+    },
+  )
+  await postAndAssertAccepted(t, chief, `${report}/revision`, {reason: 'แก้บทสรุป'})
   t.is((await readPageJson(auditor, letter)).letter, 'มห 20')
-  await postAccepted(t, governor, `${await sendsUp()}/signature`, instructionDecisionInput)
+  await postAndAssertAccepted(t, governor, `${await sendsUp()}/signature`, instructionDecisionInput)
   t.like(await readPageJson(auditor, letter), {letter: null, enclosed: 'รายงานผลการตรวจสอบ ฉบับที่ 2 จำนวน 1 ชุด'})
 })
 
@@ -174,7 +179,7 @@ test('the form for a new order is prefilled with the first recommendation that h
   for (const words of [/^ให้เรียกเงินคืน/, /^ให้ทำทะเบียนคุม/]) {
     const what = await suggested()
     t.regex(what, words)
-    await postAccepted(t, auditor, `${report}/orders`, {agencyId: agency, what})
+    await postAndAssertAccepted(t, auditor, `${report}/orders`, {agencyId: agency, what})
   }
   t.falsy(await suggested())
 })
@@ -186,13 +191,13 @@ test('the report begins with the audit’s origin and the proposed orders, and d
     writeFixture(deps, (db) => db.updateTable('engagement').set({specialLetter, specialDueOn: '2027-01-29'}).execute())
   await order('มห 1/77')
   await office.answers(await office.issued())
-  await postAccepted(t, auditor, `${report}/orders`, {agencyId: agency, what: 'ให้ตั้งกรรมการ'})
+  await postAndAssertAccepted(t, auditor, `${report}/orders`, {agencyId: agency, what: 'ให้ตั้งกรรมการ'})
   const first = /ที่มา.*มห 1\/77.*29 มกราคม.*บทสรุปผู้บริหาร.*ให้ตั้งกรรมการ.*คณะผู้ตรวจสอบ.*ข้อตรวจพบที่ 1/s
   const signature = `${await office.sendsUp()}/signature`
   await order('มห 1/78')
   t.is((await governor.client.post(signature, instructionDecisionInput)).status, 409)
   await order('มห 1/77')
-  await postAccepted(t, governor, signature, instructionDecisionInput)
+  await postAndAssertAccepted(t, governor, signature, instructionDecisionInput)
   await order('มห 1/78')
   t.regex(await fetchPageText(auditor, `${report}/print`), first)
 })

@@ -5,7 +5,7 @@ import {proposeEngagementReport} from '#modules/audit/fieldwork/report/report.ac
 import {
   acknowledgeDecisionInput,
   instructionDecisionInput,
-  postAccepted,
+  postAndAssertAccepted,
   readPageJson,
   returnForRevisionInput,
 } from '../../../../support/audit/audit-plans.ts'
@@ -31,21 +31,21 @@ async function sentUpOrdering(
   {auditor, chief, report}: EngagementReadyForReport,
   ...orders: ReturnType<typeof order>[]
 ) {
-  await postAccepted(t, auditor, `${report}/edit`, {summary: 'ฉบับแรก', rating: '', version: '0'})
-  for (const each of orders) await postAccepted(t, auditor, `${report}/orders`, each)
-  return postAccepted(t, chief, `${report}/proposal`, {route: 'governor', note: ''})
+  await postAndAssertAccepted(t, auditor, `${report}/edit`, {summary: 'ฉบับแรก', rating: '', version: '0'})
+  for (const each of orders) await postAndAssertAccepted(t, auditor, `${report}/orders`, each)
+  return postAndAssertAccepted(t, chief, `${report}/proposal`, {route: 'governor', note: ''})
 }
 
 test('a report is submitted to the governor with proposed orders, and the governor’s decision starts the follow-up', async (t) => {
   const office = await engagementReadyForReport(t)
   const {chief, auditor, governor, agency, report, rowOf, finding, engagement} = office
   t.is((await auditor.client.post(`${report}/orders`, order(agency))).status, 409, 'not before there is a report')
-  await postAccepted(t, auditor, `${report}/edit`, {summary: 'ฉบับแรก', rating: 'ควรปรับปรุง', version: '0'})
-  await postAccepted(t, auditor, `${report}/orders`, order(agency))
+  await postAndAssertAccepted(t, auditor, `${report}/edit`, {summary: 'ฉบับแรก', rating: 'ควรปรับปรุง', version: '0'})
+  await postAndAssertAccepted(t, auditor, `${report}/orders`, order(agency))
   const [line] = (await readPageJson(auditor, report)).orders
-  await postAccepted(t, auditor, line.edit, order(agency, {what: 'ให้เรียกเงินคืนทั้งหมด'}))
+  await postAndAssertAccepted(t, auditor, line.edit, order(agency, {what: 'ให้เรียกเงินคืนทั้งหมด'}))
   t.is((await auditor.client.post(`${report}/proposal`, {route: 'governor', note: ''})).status, 403)
-  const paper = await postAccepted(t, chief, `${report}/proposal`, {route: 'governor', note: ''})
+  const paper = await postAndAssertAccepted(t, chief, `${report}/proposal`, {route: 'governor', note: ''})
   t.like(await engagement(), {state: 'final-report', reportSubmittedOn: '2027-01-15'})
   t.deepEqual(JSON.parse((await engagement()).atReport ?? ''), {
     workingPapersUnreviewed: 0,
@@ -67,7 +67,7 @@ test('a report is submitted to the governor with proposed orders, and the govern
     (await governor.client.post(`${paper}/signature`, {...instructionDecisionInput, outcome: 'approve'})).status,
     422,
   )
-  await postAccepted(t, governor, `${paper}/signature`, instructionDecisionInput)
+  await postAndAssertAccepted(t, governor, `${paper}/signature`, instructionDecisionInput)
   t.like(await engagement(), {state: 'follow-up', reportDecidedOn: '2027-01-15'})
   t.like(await readPageJson(auditor, report), {badge: {label: 'สั่งการแล้ว'}, ordersTitle: 'ข้อสั่งการของผู้ว่าราชการจังหวัด'})
   t.is((await rowOf(finding)).state, 'in-progress')
@@ -80,7 +80,7 @@ test('returning a report moves the engagement back to the response stage, and cr
   const office = await engagementReadyForReport(t)
   const {chief, auditor, governor, agency, report, engagement} = office
   const paper = await sentUpOrdering(t, office, order(agency))
-  await postAccepted(t, governor, `${paper}/signature`, returnForRevisionInput)
+  await postAndAssertAccepted(t, governor, `${paper}/signature`, returnForRevisionInput)
   t.like(await engagement(), {state: 'response', reportSubmittedOn: null, atReport: null})
   const page = await readPageJson(auditor, report)
   t.deepEqual(
@@ -91,9 +91,9 @@ test('returning a report moves the engagement back to the response stage, and cr
     ],
   )
   t.is(page.orders.length, 1)
-  await postAccepted(t, auditor, `${report}/edit`, {summary: 'ฉบับที่สอง', rating: '', version: '1'})
-  const again = await postAccepted(t, chief, `${report}/proposal`, {route: 'governor', note: ''})
-  await postAccepted(t, governor, `${again}/signature`, instructionDecisionInput)
+  await postAndAssertAccepted(t, auditor, `${report}/edit`, {summary: 'ฉบับที่สอง', rating: '', version: '1'})
+  const again = await postAndAssertAccepted(t, chief, `${report}/proposal`, {route: 'governor', note: ''})
+  await postAndAssertAccepted(t, governor, `${again}/signature`, instructionDecisionInput)
   t.regex((await governor.client.get(`${report}/print?edition=1`)).text, /ฉบับแรก/)
   const steps = await office.deps.db.selectFrom('engagementStep').select('state').orderBy('id').execute()
   t.deepEqual(
@@ -111,7 +111,7 @@ test('an auditee sees the governor’s orders only after they are signed, and ne
   const seen = async () =>
     (await readPageJson(head, `/audits/${engagementId}`)).orders.map(({what}: {what: string}) => what)
   t.deepEqual(await seen(), [])
-  await postAccepted(t, governor, `${paper}/signature`, {...instructionDecisionInput, words: 'เร่งภายในเดือนนี้'})
+  await postAndAssertAccepted(t, governor, `${paper}/signature`, {...instructionDecisionInput, words: 'เร่งภายในเดือนนี้'})
   t.deepEqual(await seen(), ['ให้เรียกเงินคืน'])
   for (const [who, page] of [
     [head, `/audits/${engagementId}`],
@@ -128,7 +128,7 @@ test('when the governor only acknowledges an audit report, none of its proposed 
     (await readPageJson(governor, paper)).sign.form.list[0].options.map(({value}: {value: string}) => value),
     ['order', 'note', 'return'],
   )
-  await postAccepted(t, governor, `${paper}/signature`, acknowledgeDecisionInput)
+  await postAndAssertAccepted(t, governor, `${paper}/signature`, acknowledgeDecisionInput)
   t.is((await engagement()).state, 'follow-up')
   t.like(await readPageJson(auditor, report), {badge: {label: 'รับทราบแล้ว'}, orders: [{what: order(agency).what}]})
   t.regex((await readPageJson(auditor, report)).ordersTitle, /ไม่ได้สั่งการ/)
@@ -137,7 +137,7 @@ test('when the governor only acknowledges an audit report, none of its proposed 
 test('a recalled report becomes a draft again without a new version', async (t) => {
   const office = await engagementReadyForReport(t)
   const paper = await writeAndSubmitReport(t, office)
-  await postAccepted(t, office.chief, `${paper}/recall`, {reason: 'แก้ตัวเลข', version: '1'})
+  await postAndAssertAccepted(t, office.chief, `${paper}/recall`, {reason: 'แก้ตัวเลข', version: '1'})
   t.like(await office.engagement(), {state: 'response', reportSubmittedOn: null})
   const page = await readPageJson(office.auditor, office.report)
   t.is(page.badge.label, 'ฉบับร่าง')
@@ -147,7 +147,7 @@ test('a recalled report becomes a draft again without a new version', async (t) 
 test('a report cannot be submitted before the end of fieldwork, or while a prerequisite is unmet', async (t) => {
   const office = await engagementReadyForReport(t)
   const {deps, chief, auditor, report, engagementId, bring} = office
-  await postAccepted(t, auditor, `${report}/edit`, {summary: 'เร็วไป', rating: '', version: '0'})
+  await postAndAssertAccepted(t, auditor, `${report}/edit`, {summary: 'เร็วไป', rating: '', version: '0'})
   await bring({fieldworkEndedOn: '2027-01-16'})
   const early = await chief.client.post(`${report}/proposal`, {route: 'governor', note: ''})
   t.is(early.status, 409)
@@ -198,8 +198,8 @@ test('the audit report discloses a working paper that its own preparer checked, 
 
 test('when two users edit one report, the second gets a conflict that shows both texts', async (t) => {
   const {chief, auditor, report} = await engagementReadyForReport(t)
-  await postAccepted(t, auditor, `${report}/edit`, {summary: 'เริ่มต้น', rating: '', version: '0'})
-  await postAccepted(t, chief, `${report}/edit`, {summary: 'ของหัวหน้า', rating: '', version: '1'})
+  await postAndAssertAccepted(t, auditor, `${report}/edit`, {summary: 'เริ่มต้น', rating: '', version: '0'})
+  await postAndAssertAccepted(t, chief, `${report}/edit`, {summary: 'ของหัวหน้า', rating: '', version: '1'})
   const second = await auditor.client.post(`${report}/edit`, {summary: 'ของผู้ตรวจ', rating: '', version: '1'})
   t.is(second.status, 409)
   t.regex(second.text, /ของหัวหน้า/)
@@ -217,7 +217,7 @@ test('a consulting engagement’s report contains the advice, and no follow-up s
   })
   const paper = await writeAndSubmitReport(t, office)
   t.regex((await office.governor.client.get(paper)).text, /ควรแยกหน้าที่/)
-  await postAccepted(t, office.governor, `${paper}/signature`, acknowledgeDecisionInput)
+  await postAndAssertAccepted(t, office.governor, `${paper}/signature`, acknowledgeDecisionInput)
   t.like(await office.engagement(), {state: 'final-report', reportDecidedOn: '2027-01-15'})
 })
 
@@ -244,9 +244,9 @@ test('the draft report’s letter lists the issued findings and the response due
 
 test('a proposed corrective order can be deleted from a draft audit report', async (t) => {
   const {auditor, agency, report} = await engagementReadyForReport(t)
-  await postAccepted(t, auditor, `${report}/edit`, {summary: 'ฉบับแรก', rating: '', version: '0'})
-  await postAccepted(t, auditor, `${report}/orders`, order(agency))
+  await postAndAssertAccepted(t, auditor, `${report}/edit`, {summary: 'ฉบับแรก', rating: '', version: '0'})
+  await postAndAssertAccepted(t, auditor, `${report}/orders`, order(agency))
   const [{removal}] = (await readPageJson(auditor, report)).orders
-  await postAccepted(t, auditor, removal.action)
+  await postAndAssertAccepted(t, auditor, removal.action)
   t.deepEqual((await readPageJson(auditor, report)).orders, [])
 })

@@ -2,11 +2,16 @@ import test, {type ExecutionContext} from 'ava'
 import type {EngagementState} from '#modules/audit/tables.ts'
 import type {FormModel} from '#web'
 import type {Staff} from '../../../../support/audit/audit-office.ts'
-import {extractFormErrors, idFromPath, postAccepted, readPageJson} from '../../../../support/audit/audit-plans.ts'
+import {
+  extractFormErrors,
+  idFromPath,
+  postAndAssertAccepted,
+  readPageJson,
+} from '../../../../support/audit/audit-plans.ts'
 import {
   engagementLifecycleStages,
-  engagementOffice,
   loadEngagementState,
+  setUpEngagementWithUsers,
   submitLinkedForm,
   today,
 } from '../../../../support/audit/engagement-walk.ts'
@@ -19,7 +24,7 @@ type Typed = Record<string, string | string[]>
 
 /** Sets up an engagement and advances it to `state` through the individual step forms. */
 async function officeAt(t: ExecutionContext, state: EngagementState) {
-  const office = await engagementOffice(t)
+  const office = await setUpEngagementWithUsers(t)
   for (const {come} of engagementLifecycleStages.slice(
     0,
     engagementLifecycleStages.findIndex((each) => each.state === state) + 1,
@@ -71,7 +76,7 @@ test('the preparation form reports all fields missing for the audit notice toget
 test('the team defaults to the plan item’s auditors, except any auditor with an impairment', async (t) => {
   const {chief, auditor, engagement, auditors} = await officeAt(t, 'planned')
   t.deepEqual((await open(chief, `${engagement}/preparation`)).shown.team, auditors)
-  await postAccepted(t, auditor, `${engagement}/team/impairments`, interest)
+  await postAndAssertAccepted(t, auditor, `${engagement}/team/impairments`, interest)
   const form = await open(chief, `${engagement}/preparation`)
   t.deepEqual(form.shown.team, [idOf(chief)])
   t.deepEqual(wrongFields(await form.post({...prepared, team: auditors})), ['team'])
@@ -128,8 +133,8 @@ test('a notice with no audit dates or with past dates needs one extra confirmati
 test('a team member can affirm independence only once, and not after declaring an impairment', async (t) => {
   const {chief, auditor, engagement} = await officeAt(t, 'notified')
   const {action} = (await readPageJson(chief, `${engagement}/team`)).affirm
-  await postAccepted(t, chief, action)
-  await postAccepted(t, auditor, `${engagement}/team/impairments`, interest)
+  await postAndAssertAccepted(t, chief, action)
+  await postAndAssertAccepted(t, auditor, `${engagement}/team/impairments`, interest)
   for (const who of [chief, auditor]) t.is((await who.client.post(action)).status, 409)
   t.like((await readPageJson(chief, `${engagement}/team`)).members, [{affirmedOn: '2027-01-15'}, {affirmedOn: null}])
 })
@@ -147,7 +152,7 @@ test('signing off while saving is rejected for API tokens and for incomplete wor
     'source',
     'result',
   ])
-  const path = await postAccepted(t, auditor, `${engagement}/papers`, paper)
+  const path = await postAndAssertAccepted(t, auditor, `${engagement}/papers`, paper)
   t.is(
     (await auditor.client.post(`${path}/review`, {version: String((await readPageJson(auditor, path)).version)}))
       .status,
@@ -178,8 +183,8 @@ test('the wrap-up form ends fieldwork and issues the draft report only if the pr
   t.is((await chief.client.get(path)).status, 409)
   const [{id}] = (await readPageJson(chief, `${engagement}/programme`)).items
   await submitLinkedForm(t, chief, `${engagement}/programme/procedures/${id}/not-done`, {reason: 'ไม่มีรายการ'})
-  await postAccepted(t, chief, `${engagement}/meetings`, auditMeetingInput())
-  await postAccepted(t, chief, `${engagement}/findings`, {title: 'ยังไม่ครบ', severity: 'สูง', agencyId: agency})
+  await postAndAssertAccepted(t, chief, `${engagement}/meetings`, auditMeetingInput())
+  await postAndAssertAccepted(t, chief, `${engagement}/findings`, {title: 'ยังไม่ครบ', severity: 'สูง', agencyId: agency})
   const form = await open(chief, path)
   t.deepEqual(wrongFields(await form.post({heldOn: '16/1/2570'})), ['heldOn', 'minutes', 'letter'])
   t.deepEqual(wrongFields(await form.post({...typed, endedOn: '1/1/2570', responseDueOn: '1/1/2570'})), [
@@ -188,7 +193,7 @@ test('the wrap-up form ends fieldwork and issues the draft report only if the pr
   ])
   t.regex(extractFormErrors((await form.post(typed)).text), /องค์ประกอบยังไม่ครบ/)
   t.is((await deps.db.selectFrom('auditMeeting').select('id').execute()).length, 1)
-  await postAccepted(t, chief, `${engagement}/meetings`, auditMeetingInput({kind: 'closing'}))
+  await postAndAssertAccepted(t, chief, `${engagement}/meetings`, auditMeetingInput({kind: 'closing'}))
   t.is((await form.post({...typed, issue: ''})).status, 409, 'the minutes were written meanwhile')
   await (await open(chief, path)).post({issue: ''})
   t.is((await loadEngagementState(office)).state, 'draft-report')
@@ -322,7 +327,7 @@ test('a finding that was verified earlier is closed without a second verificatio
 test('the preparation form of an unplanned audit also requires an objective', async (t) => {
   const {chief, agency} = await officeAt(t, 'planned')
   const special = {title: 'ตรวจเงินสด', agencyId: agency, kind: 'compliance', specialReason: 'ผู้ว่าสั่ง', personDays: '2'}
-  const engagement = await postAccepted(t, chief, '/audit/engagements', special)
+  const engagement = await postAndAssertAccepted(t, chief, '/audit/engagements', special)
   const form = await open(chief, (await readPageJson(chief, engagement)).next.main.href)
   const typed = {...prepared, team: idOf(chief), leadId: idOf(chief)}
   t.deepEqual(wrongFields(await form.post(typed)), ['objective'])
@@ -342,7 +347,7 @@ test('the opening and wrap-up forms start and end fieldwork even without meeting
   t.is((await (await open(chief, `${engagement}/opening`)).post()).status, 303)
   const [{id}] = (await readPageJson(chief, `${engagement}/programme`)).items
   await submitLinkedForm(t, chief, `${engagement}/programme/procedures/${id}/not-done`, {reason: 'ไม่มีรายการ'})
-  await postAccepted(t, chief, `${engagement}/meetings`, auditMeetingInput())
+  await postAndAssertAccepted(t, chief, `${engagement}/meetings`, auditMeetingInput())
   t.is((await (await open(chief, `${engagement}/wrap-up`)).post({issue: ''})).status, 303)
   t.is((await loadEngagementState(office)).state, 'draft-report')
   t.is((await deps.db.selectFrom('auditMeeting').select('id').execute()).length, 1)

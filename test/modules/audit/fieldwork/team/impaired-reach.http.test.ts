@@ -2,7 +2,7 @@ import test, {type ExecutionContext} from 'ava'
 import {runJobs} from '#services/jobs'
 import {fetchPageText} from '../../../../support/answers.ts'
 import {setUpEngagementWithLedger} from '../../../../support/audit/analysis.ts'
-import {postAccepted, readPageJson} from '../../../../support/audit/audit-plans.ts'
+import {postAndAssertAccepted, readPageJson} from '../../../../support/audit/audit-plans.ts'
 import {setUpAuditedAgency} from '../../../../support/audit/follow-up.ts'
 import {externalFindingInput, submitWithTextFile} from '../../../../support/external-findings.ts'
 import {insertTestOfficial} from '../../../../support/personnel/officials.ts'
@@ -16,12 +16,12 @@ const others = '/audit/findings/others'
 async function inCharge(t: ExecutionContext) {
   const office = await setUpAuditedAgency(t)
   const {auditor, agency} = office
-  const finding = await postAccepted(t, auditor, others, externalFindingInput(agency))
+  const finding = await postAndAssertAccepted(t, auditor, others, externalFindingInput(agency))
   const tort = `${finding}/tort`
   const reported = {onDay: '14/1/2570', letter: 'มห 77/4321', amount: '5,000', words: 'สงสัยผู้ควบคุมงาน', version: '0'}
   t.is((await submitWithTextFile(auditor, `${tort}/steps/new/reported`, reported, 'สำนวน.txt')).status, 303)
   const kin = {relation: 'spouse', name: 'นางคู่ สมรส', agencyId: agency}
-  const impair = () => postAccepted(t, auditor, `/audit/auditors/${auditor.caller.actor.officialId}/kin`, kin)
+  const impair = () => postAndAssertAccepted(t, auditor, `/audit/auditors/${auditor.caller.actor.officialId}/kin`, kin)
   return {...office, finding, tort, impair}
 }
 
@@ -53,7 +53,7 @@ test('an auditor with an impairment loses all access to their tort case, both be
   t.true(await isChiefs(), 'somebody has to hand it over')
   const auditorId = await insertTestOfficial(deps, unit, {firstName: 'สาม'})
   const second = await staff('auditor', 'ผู้ตรวจสอบอีกคน', {officialId: auditorId})
-  await postAccepted(t, chief, `${tort}/handover`, {auditorId, reason: 'มีญาติ', version: '2'})
+  await postAndAssertAccepted(t, chief, `${tort}/handover`, {auditorId, reason: 'มีญาติ', version: '2'})
   t.deepEqual(await reached(), [])
   t.false(await isChiefs())
   t.is((await second.client.get(file)).status, 200)
@@ -63,7 +63,7 @@ test('after an auditor declares a relative at an agency, new tort cases of that 
   const {auditor, chief, agency, impair} = await inCharge(t)
   await impair()
   await readPageJson(auditor, '/audit/torts')
-  const later = await postAccepted(t, chief, others, externalFindingInput(agency, {sourceLetter: 'ตผ 2'}))
+  const later = await postAndAssertAccepted(t, chief, others, externalFindingInput(agency, {sourceLetter: 'ตผ 2'}))
   for (const page of ['/', '/audit/torts']) {
     t.false((await auditor.client.get(page)).text.includes(`${later}/tort`), page)
     t.true((await chief.client.get(page)).text.includes(`${later}/tort`), page)
@@ -89,7 +89,7 @@ test('an auditor with a relative at an agency cannot register, correct, follow u
     answers.map(({status}) => status),
     [403, 403, 403, 403, 403],
   )
-  await postAccepted(t, chief, `${finding}/follow-ups`, followed)
+  await postAndAssertAccepted(t, chief, `${finding}/follow-ups`, followed)
 })
 
 test('an impaired team member cannot import a ledger or create a working paper', async (t) => {
@@ -101,16 +101,19 @@ test('an impaired team member cannot import a ledger or create a working paper',
     (await auditor.client.post(`${base}/papers`, {reference, title: 'เงินสด', purpose: 'ตรวจนับ'})).status,
   ]
   t.deepEqual(await writes('A-1'), [303, 303])
-  await postAccepted(t, auditor, `${base}/team/impairments`, {what: 'เคยเป็นกรรมการตรวจรับ', declaredOn: '15/1/2570'})
+  await postAndAssertAccepted(t, auditor, `${base}/team/impairments`, {
+    what: 'เคยเป็นกรรมการตรวจรับ',
+    declaredOn: '15/1/2570',
+  })
   t.deepEqual(await writes('A-2'), [403, 403])
 })
 
 test('an auditor who is barred from an agency cannot bypass the bar by adding its finding to a reply about another agency', async (t) => {
   const {auditor, id, finding, impair} = await inCharge(t)
-  const other = await postAccepted(t, auditor, others, externalFindingInput(id('สำนักงานที่ดินจังหวัดมุกดาหาร')))
+  const other = await postAndAssertAccepted(t, auditor, others, externalFindingInput(id('สำนักงานที่ดินจังหวัดมุกดาหาร')))
   await impair()
   const reply = {letter: 'มห 1/9', sentOn: '5/1/2570', version: '1'}
   const also = finding.split('/').at(-1) ?? ''
   t.is((await auditor.client.post(`${other}/source-reply`, {...reply, also})).status, 403)
-  await postAccepted(t, auditor, `${other}/source-reply`, reply)
+  await postAndAssertAccepted(t, auditor, `${other}/source-reply`, reply)
 })

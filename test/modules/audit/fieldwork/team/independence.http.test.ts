@@ -6,7 +6,7 @@ import {runComplianceCheck} from '#modules/compliance'
 import {runJobs} from '#services/jobs'
 import {verifyTrail} from '#services/seals'
 import {type Client, serve, testDeps} from '../../../../support/app.ts'
-import {person} from '../../../../support/people.ts'
+import {createTestPerson} from '../../../../support/people.ts'
 import {insertTestOfficial} from '../../../../support/personnel/officials.ts'
 import {insertExampleUnits} from '../../../../support/personnel/province.ts'
 import {countQueries} from '../../../../support/queries.ts'
@@ -22,7 +22,7 @@ async function office(t: ExecutionContext) {
   const elsewhere = await insertTestOfficial(deps, id('สำนักงานจังหวัดมุกดาหาร'), {firstName: 'สาม'})
   const client = await serve(t, deps)
   const sign = async (role: Role, officialId: string | null = null, unitId = id('จังหวัดมุกดาหาร')) =>
-    client.as((await person(deps, {roles: [role], unitId, officialId})).cookie)
+    client.as((await createTestPerson(deps, {roles: [role], unitId, officialId})).cookie)
   return {deps, id, unit, head, other, elsewhere, sign}
 }
 
@@ -147,7 +147,10 @@ test('auditee roles cannot read auditor records, and the list and the detail pag
   const client = await serve(t, deps)
   for (const role of roles)
     for (const scope of ['จังหวัดมุกดาหาร', 'สำนักงานจังหวัดมุกดาหาร', 'หน่วยงานตรวจสอบภายใน']) {
-      const {caller, cookie} = await person(deps, {roles: [role], unitId: role === 'administrator' ? null : id(scope)})
+      const {caller, cookie} = await createTestPerson(deps, {
+        roles: [role],
+        unitId: role === 'administrator' ? null : id(scope),
+      })
       const found = (await visibleAuditors(deps.db, caller.ability)).map((row) => row.id).sort()
       const allowed = rows.filter((row) => can(caller.ability, 'read', 'Auditor', row)).map((row) => row.id)
       t.deepEqual(found, allowed.sort(), `${role} over ${scope}`)

@@ -1,10 +1,15 @@
 import test, {type ExecutionContext} from 'ava'
 import {newId} from '#lib'
-import {visibleEngagement} from '#modules/audit/fieldwork/engagement/engagement.store.ts'
+import {findVisibleEngagement} from '#modules/audit/fieldwork/engagement/engagement.store.ts'
 import {listImpairments} from '#modules/audit/fieldwork/team/impairment.store.ts'
 import {wordMediaType} from '#services/documents'
 import {verifyTrail} from '#services/seals'
-import {extractFormErrors, idFromPath, postAccepted, readPageJson} from '../../../../support/audit/audit-plans.ts'
+import {
+  extractFormErrors,
+  idFromPath,
+  postAndAssertAccepted,
+  readPageJson,
+} from '../../../../support/audit/audit-plans.ts'
 import {readEngagementBlockers, setUpOpenedEngagement} from '../../../../support/audit/engagements.ts'
 import {procedureInput} from '../../../../support/audit/programmes.ts'
 import {insertTestOfficial} from '../../../../support/personnel/officials.ts'
@@ -126,7 +131,7 @@ test('an auditor removed mid-engagement loses write access, and the team page li
   t.regex(early.text, /value="31\/12\/2569"/)
   t.is((await chief.client.post(removal, {toDay: '31/12/2569', reason: 'ย้าย', version: '1'})).status, 422)
   t.is((await chief.client.post(removal, {toDay: '14/1/2570', reason: 'ย้าย', version: '9'})).status, 409)
-  await postAccepted(t, chief, removal, {toDay: '14/1/2570', reason: 'ย้ายไปจังหวัดอื่น', version: '1'})
+  await postAndAssertAccepted(t, chief, removal, {toDay: '14/1/2570', reason: 'ย้ายไปจังหวัดอื่น', version: '1'})
   const [left] = (await page()).members
   t.like(left, {reason: 'ย้ายไปจังหวัดอื่น', toDay: '2027-01-14', removal: null})
   t.regex(left.leftOpen, /วิธีการตรวจสอบที่ยังไม่เริ่ม 1 ข้อ/)
@@ -154,7 +159,7 @@ test('an auditor who served at the audited agency within the past year cannot jo
 test('the cooling-off check includes postings in a group under the agency and in an agency since merged into it', async (t) => {
   const {deps, id, chief, head, second, cameFrom, merge} = await office(t)
   const agencyId = id('สำนักงานจังหวัดมุกดาหาร')
-  const ordered = await postAccepted(t, chief, '/audit/engagements', {
+  const ordered = await postAndAssertAccepted(t, chief, '/audit/engagements', {
     title: 'ตรวจสอบการบริหารงบประมาณ',
     agencyId,
     kind: 'special',
@@ -181,7 +186,7 @@ test('the cooling-off check includes postings in a group under the agency and in
 test('work scheduled for after an auditor’s cooling-off year cannot start within that year', async (t) => {
   const {deps, chief, agency, second, cameFrom} = await office(t)
   await cameFrom(second, agency, '2026-06-01')
-  const work = await postAccepted(t, chief, '/audit/engagements', {
+  const work = await postAndAssertAccepted(t, chief, '/audit/engagements', {
     title: 'ให้คำปรึกษา',
     agencyId: agency,
     kind: 'consulting',
@@ -206,14 +211,14 @@ test('work scheduled for after an auditor’s cooling-off year cannot start with
     })
     .execute()
   t.is((await assign()).status, 303)
-  await postAccepted(t, chief, `${work}/objectives`, {objective: 'ให้คำปรึกษา', version: '0'})
-  await postAccepted(t, chief, `${work}/agreement`, {
+  await postAndAssertAccepted(t, chief, `${work}/objectives`, {objective: 'ให้คำปรึกษา', version: '0'})
+  await postAndAssertAccepted(t, chief, `${work}/agreement`, {
     askedBy: 'คลังจังหวัด',
     askedOn: today,
     scope: 'การควบคุม',
     version: '1',
   })
-  await postAccepted(t, chief, `${work}/notice`, {onDay: today, letter: 'มห 1', version: '2'})
+  await postAndAssertAccepted(t, chief, `${work}/notice`, {onDay: today, letter: 'มห 1', version: '2'})
   t.deepEqual(await readEngagementBlockers(chief, work), [])
   const start = await chief.client.post(`${work}/start`, {onDay: today, version: '3'})
   t.is(start.status, 409)
@@ -237,7 +242,7 @@ test('a team member who becomes impaired is marked for removal and blocks the st
   const declared = {what: 'ได้รับการทาบทามให้ไปดำรงตำแหน่งที่หน่วยรับตรวจ', declaredOn: today}
   t.is((await auditor.client.post(`${team}/impairments`, {...declared, what: ''})).status, 422)
   t.is((await auditor.client.post(`${team}/impairments`, {...declared, declaredOn: '16/1/2570'})).status, 422)
-  await postAccepted(t, auditor, `${team}/impairments`, declared)
+  await postAndAssertAccepted(t, auditor, `${team}/impairments`, declared)
   t.regex((await chief.client.get(team)).text, /ต้องพ้นจากคณะของงานนี้/)
   t.true((await readEngagementBlockers(chief, engagement)).some((text) => /เหตุ/.test(text)))
   const [line] = linesOf(await readPageJson(auditor, team), /สอง/)
@@ -246,7 +251,7 @@ test('a team member who becomes impaired is marked for removal and blocks the st
   t.is((await chief.client.post(end, {endedOn: today, endReason: 'x', version: '1'})).status, 403)
   t.is((await auditor.client.post(end, {endedOn: '14/1/2570', endReason: 'x', version: '1'})).status, 422)
   t.is((await auditor.client.post(end, {endedOn: today, endReason: '', version: '1'})).status, 422)
-  await postAccepted(t, auditor, end, {endedOn: today, endReason: 'ไม่ไปแล้ว', version: '1'})
+  await postAndAssertAccepted(t, auditor, end, {endedOn: today, endReason: 'ไม่ไปแล้ว', version: '1'})
   t.is((await auditor.client.post(end, {endedOn: today, endReason: 'x', version: '2'})).status, 409)
   t.is((await auditor.client.get(`${team}/impairments/new`)).status, 200)
 })
@@ -257,7 +262,7 @@ test('only the auditor, the chief auditor and the governor read a declared impai
     officialId: await insertTestOfficial(deps, unit, {firstName: 'สาม'}),
   })
   const secret = 'คู่สมรสเป็นผู้รับจ้างของหน่วยงานนี้'
-  await postAccepted(t, auditor, `${team}/impairments`, {what: secret, declaredOn: today})
+  await postAndAssertAccepted(t, auditor, `${team}/impairments`, {what: secret, declaredOn: today})
   for (const who of [auditor, chief, governor])
     t.true(JSON.stringify(await readPageJson(who, team)).includes(secret), who.caller.actor.name)
   for (const path of [team, engagement]) {
@@ -271,7 +276,7 @@ test('only the auditor, the chief auditor and the governor read a declared impai
 
 test('the chief auditor can be assigned after disclosing their own impairment with a safeguard and a letter, and the disclosure can be printed', async (t) => {
   const {chief, auditor, governor, team, head, assign, page} = await office(t)
-  await postAccepted(t, chief, `${team}/impairments`, {what: 'เคยเป็นที่ปรึกษาโครงการนี้', declaredOn: today})
+  await postAndAssertAccepted(t, chief, `${team}/impairments`, {what: 'เคยเป็นที่ปรึกษาโครงการนี้', declaredOn: today})
   t.is((await assign(head)).status, 422)
   const {disclose} = linesOf(await page(), /หนึ่ง/)[0] as {disclose: string}
   t.is((await chief.client.get(disclose)).status, 200)
@@ -280,7 +285,7 @@ test('the chief auditor can be assigned after disclosing their own impairment wi
   t.is((await chief.client.post(disclose, {...input, disclosedOn: '16/1/2570'})).status, 422)
   t.is((await auditor.client.post(disclose, input)).status, 403)
   t.is((await chief.client.post(disclose, {...input, version: '7'})).status, 409)
-  await postAccepted(t, chief, disclose, input)
+  await postAndAssertAccepted(t, chief, disclose, input)
   t.is((await chief.client.post(disclose, {...input, version: '2'})).status, 409)
   t.is((await assign(head, 'lead')).status, 303)
   const {print} = linesOf(await readPageJson(governor, team), /หนึ่ง/)[0] as {print: string}
@@ -308,7 +313,7 @@ test('only the auditor and the chief auditor see an auditor’s relatives, and a
   const wrong = await auditor.client.post(path, {...input, relation: 'friend', name: ''})
   t.is(wrong.status, 422)
   t.is((await auditor.client.post(path, {...input, agencyId: newId()})).status, 422)
-  await postAccepted(t, auditor, path, input)
+  await postAndAssertAccepted(t, auditor, path, input)
   t.regex((await chief.client.get(path)).text, /สมหญิง/)
   const viewed = await deps.db.selectFrom('event').select('type').where('type', 'like', '%kin.viewed').execute()
   t.is(viewed.length, 1, 'his own look is not noted, his head’s is')
@@ -325,14 +330,14 @@ test('only the auditor and the chief auditor see an auditor’s relatives, and a
   t.is(linesOf(await page(), /สอง/)[0]?.kin, path)
   const [kin] = (await readPageJson(auditor, path)).items
   t.is((await auditor.client.get(kin.end)).status, 200)
-  await postAccepted(t, auditor, kin.end, {endedOn: '14/1/2570', version: '1'})
+  await postAndAssertAccepted(t, auditor, kin.end, {endedOn: '14/1/2570', version: '1'})
   t.is((await auditor.client.post(kin.end, {endedOn: '13/1/2570', version: '1'})).status, 409)
   t.is((await assign(second)).status, 303)
 })
 
 test('the impairment check finds an auditor’s other duties and consulting work for the agency', async (t) => {
   const {chief, head, second, agency, assign, page} = await office(t)
-  await postAccepted(t, chief, `/audit/auditors/${head}/duties`, {
+  await postAndAssertAccepted(t, chief, `/audit/auditors/${head}/duties`, {
     kind: 'committee',
     what: 'กรรมการตรวจรับพัสดุ',
     fromDay: '1/10/2569',
@@ -341,19 +346,19 @@ test('the impairment check finds an auditor’s other duties and consulting work
   t.like(linesOf(await page(), /หนึ่ง/)[0], {state: {label: 'ข้อควรระวัง', tone: 'info'}})
   t.is((await assign(head)).status, 303)
   const special = {specialReason: 'หน่วยงานขอคำปรึกษา', specialLetter: '', personDays: '5'}
-  const advice = await postAccepted(t, chief, '/audit/engagements', {
+  const advice = await postAndAssertAccepted(t, chief, '/audit/engagements', {
     title: 'ให้คำปรึกษาการควบคุมภายใน',
     agencyId: agency,
     kind: 'consulting',
     ...special,
   })
-  await postAccepted(t, chief, `${advice}/team/members`, {officialId: second, role: 'lead', fromDay: today})
+  await postAndAssertAccepted(t, chief, `${advice}/team/members`, {officialId: second, role: 'lead', fromDay: today})
   t.regex(extractFormErrors((await assign(second)).text), /ให้คำปรึกษาการควบคุมภายใน/)
 })
 
 test('impairments of many auditors load in one query, and the team page’s query count does not grow with the auditors', async (t) => {
   const {deps, chief, unit, engagement, team} = await office(t)
-  const row = await visibleEngagement(deps.db, chief.caller.ability, idFromPath(engagement))
+  const row = await findVisibleEngagement(deps.db, chief.caller.ability, idFromPath(engagement))
   if (!row) throw new Error('no engagement')
   const queries = countQueries(deps)
   const ids = [newId(), newId(), newId(), newId()]
@@ -375,18 +380,18 @@ test('a future team member’s cooling-off period blocks fieldwork if the work b
   await cameFrom(second, agency, '2026-07-01')
   const slot = {what: `engagement.${idFromPath(engagement)}`, officialId: head, toDay: '12/11/2570', personDays: '3'}
   const accept = {accept: ['leave', 'engagement', 'tooManyDays', 'capacity', 'outsideMonths'], reason: 'ตามแผน'}
-  await postAccepted(t, chief, '/audit/schedule/slots', {...slot, ...accept, fromDay: '1/11/2570'})
+  await postAndAssertAccepted(t, chief, '/audit/schedule/slots', {...slot, ...accept, fromDay: '1/11/2570'})
   t.is((await assign(second, 'member', '1/11/2570')).status, 303, 'a year and more after he left there')
   t.deepEqual(await readEngagementBlockers(chief, engagement), ['ยังไม่ได้กำหนดขอบเขต'])
   const {id} = await deps.db.selectFrom('engagementSlot').select('id').executeTakeFirstOrThrow()
-  await postAccepted(t, chief, `/audit/schedule/slots/${id}/removal`, {version: '1'})
+  await postAndAssertAccepted(t, chief, `/audit/schedule/slots/${id}/removal`, {version: '1'})
   t.regex((await readEngagementBlockers(chief, engagement)).join(), /มีเหตุบั่นทอนความเป็นอิสระที่ยังไม่ได้จัดการ 1 เรื่อง/)
 })
 
 test('a chief auditor who served at the agency within the past year cannot sign anything in its audit, even when not on the team', async (t) => {
   const {chief, agency, engagement, head, cameFrom} = await office(t)
   await cameFrom(head, agency, '2026-07-01')
-  await postAccepted(t, chief, `${engagement}/programme/procedures`, procedureInput())
+  await postAndAssertAccepted(t, chief, `${engagement}/programme/procedures`, procedureInput())
   const sent = await chief.client.post(`${engagement}/programme/submission`, {})
   t.is(sent.status, 403)
   t.regex(sent.text, /ท่านมีเหตุบั่นทอนความเที่ยงธรรมที่เกี่ยวข้องกับหน่วยรับตรวจนี้ จึงไม่สามารถลงนาม/)

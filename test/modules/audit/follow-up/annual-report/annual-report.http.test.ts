@@ -3,7 +3,7 @@ import {newId} from '#lib'
 import {pageText} from '../../../../support/audit/audit-figures.ts'
 import {
   acknowledgeDecisionInput,
-  postAccepted,
+  postAndAssertAccepted,
   readPageJson,
   returnForRevisionInput,
 } from '../../../../support/audit/audit-plans.ts'
@@ -25,7 +25,7 @@ const words = (more: Record<string, string> = {}) => ({
 
 test('the annual report calculates its figures from the records, freezes them on submission, and unfreezes them when returned', async (t) => {
   const {deps, chief, auditor, governor} = await engagementReadyForReport(t)
-  const report = await postAccepted(t, auditor, '/audit/annual-reports', {year: '2570'})
+  const report = await postAndAssertAccepted(t, auditor, '/audit/annual-reports', {year: '2570'})
   const before = await readPageJson(auditor, report)
   t.like(before.figures, {
     asOf: '2027-01-15',
@@ -39,7 +39,7 @@ test('the annual report calculates its figures from the records, freezes them on
   })
   t.is(before.figures.training.length, 2)
   const self = auditor.caller.actor.officialId ?? ''
-  await postAccepted(t, chief, `/audit/auditors/${self}/trainings`, {
+  await postAndAssertAccepted(t, chief, `/audit/auditors/${self}/trainings`, {
     topic: 'การตรวจสอบพัสดุ',
     heldOn: '12/1/2570',
     hours: '6.5',
@@ -49,16 +49,16 @@ test('the annual report calculates its figures from the records, freezes them on
   t.is(before.figures.ages[0].count, 1, 'ten days old')
   t.regex(before.missing, /ความเสี่ยงด้านการทุจริต/)
   t.is((await chief.client.post(`${report}/proposal`, {route: 'governor', note: ''})).status, 409, 'parts lack')
-  await postAccepted(t, auditor, `${report}/edit`, words())
+  await postAndAssertAccepted(t, auditor, `${report}/edit`, words())
   t.is((await auditor.client.post(`${report}/proposal`, {route: 'governor', note: ''})).status, 403)
-  const paper = await postAccepted(t, chief, `${report}/proposal`, {route: 'governor', note: ''})
+  const paper = await postAndAssertAccepted(t, chief, `${report}/proposal`, {route: 'governor', note: ''})
   await writeFixture(deps, (db) => db.updateTable('finding').set({severity: 'ต่ำ'}).execute())
   t.is((await readPageJson(chief, report)).figures.bySeverity[0].label, 'สูง', 'as it was sent up')
   t.is((await auditor.client.post(`${report}/edit`, words({version: '3'}))).status, 409)
-  await postAccepted(t, governor, `${paper}/signature`, returnForRevisionInput)
+  await postAndAssertAccepted(t, governor, `${paper}/signature`, returnForRevisionInput)
   t.is((await readPageJson(chief, report)).figures.bySeverity[0].label, 'ต่ำ')
-  const again = await postAccepted(t, chief, `${report}/proposal`, {route: 'governor', note: ''})
-  await postAccepted(t, governor, `${again}/signature`, acknowledgeDecisionInput)
+  const again = await postAndAssertAccepted(t, chief, `${report}/proposal`, {route: 'governor', note: ''})
+  await postAndAssertAccepted(t, governor, `${again}/signature`, acknowledgeDecisionInput)
   t.is((await readPageJson(governor, report)).badge.label, 'รับทราบแล้ว')
   const page = await governor.client.get(report)
   t.regex(page.text, /<rect class="chart-mid" width="100%"/)
@@ -71,7 +71,7 @@ test('the annual report calculates its figures from the records, freezes them on
 
 test('an audit report counts as on time if it is submitted within two months of the end of fieldwork', async (t) => {
   const {auditor, bring} = await engagementReadyForReport(t)
-  const report = await postAccepted(t, auditor, '/audit/annual-reports', {year: '2570'})
+  const report = await postAndAssertAccepted(t, auditor, '/audit/annual-reports', {year: '2570'})
   await bring({fieldworkEndedOn: '2026-11-15', reportSubmittedOn: '2027-01-15'})
   t.like((await readPageJson(auditor, report)).figures, {submitted: 1, inTime: 1, reported: 1})
   await bring({fieldworkEndedOn: '2026-11-14'})
@@ -80,10 +80,10 @@ test('an audit report counts as on time if it is submitted within two months of 
 
 test('a year has only one annual report, and a conflicting edit shows both users’ texts', async (t) => {
   const {chief, auditor} = await engagementReadyForReport(t)
-  const report = await postAccepted(t, auditor, '/audit/annual-reports', {year: '2570'})
+  const report = await postAndAssertAccepted(t, auditor, '/audit/annual-reports', {year: '2570'})
   t.is((await auditor.client.post('/audit/annual-reports', {year: '2570'})).status, 422)
   t.is((await auditor.client.post('/audit/annual-reports', {year: '2571'})).status, 422, 'it has not begun')
-  await postAccepted(t, chief, `${report}/edit`, words({overview: 'ของหัวหน้า'}))
+  await postAndAssertAccepted(t, chief, `${report}/edit`, words({overview: 'ของหัวหน้า'}))
   const second = await auditor.client.post(`${report}/edit`, words({overview: 'ของผู้ตรวจ'}))
   t.is(second.status, 409)
   for (const text of [/ของหัวหน้า/, /ของผู้ตรวจ/]) t.regex(second.text, text)
@@ -91,7 +91,7 @@ test('a year has only one annual report, and a conflicting edit shows both users
 
 test('only the audit unit and the governor can read the annual report, and the governor cannot edit it', async (t) => {
   const {auditor, governor, staff, id} = await engagementReadyForReport(t)
-  const report = await postAccepted(t, auditor, '/audit/annual-reports', {year: '2570'})
+  const report = await postAndAssertAccepted(t, auditor, '/audit/annual-reports', {year: '2570'})
   const strangers = [
     await staff('unit-head', 'คลังจังหวัด', {unitId: id('สำนักงานคลังจังหวัดมุกดาหาร')}),
     await staff('head-of-office', 'หัวหน้าสำนักงาน', {unitId: id('สำนักงานจังหวัดมุกดาหาร')}),
@@ -115,7 +115,7 @@ test('finding counts are ordered by severity, most severe first, whatever the co
         .values({...row, id: newId(), number: at + 2, severity})
         .execute()
   })
-  const report = await postAccepted(t, auditor, '/audit/annual-reports', {year: '2570'})
+  const report = await postAndAssertAccepted(t, auditor, '/audit/annual-reports', {year: '2570'})
   t.deepEqual(
     (await readPageJson(auditor, report)).figures.bySeverity.map(({label}: {label: string}) => label),
     ['ร้ายแรง', 'สูง', 'ปานกลาง', 'ต่ำ', 'คำเดิม'],
@@ -127,29 +127,29 @@ test('the annual report counts an overdue audit report as due, and ignores event
   deps.clock.today = () => '2027-10-20'
   await bring({reportSubmittedOn: '2027-10-10'})
   await insertCompliantOfficial(deps, unit, {firstName: 'มาใหม่', enteredOn: '2027-10-01'})
-  const report = await postAccepted(t, chief, '/audit/annual-reports', {year: '2570'})
+  const report = await postAndAssertAccepted(t, chief, '/audit/annual-reports', {year: '2570'})
   const paper = await pageText(chief.client, `${report}/print`)
   t.regex(paper, /เวลาที่ใช้ ไม่มีบันทึก.* 0 จาก 1 ฉบับ.*ซึ่งครบกำหนดเมื่อ 28 ก.พ. 2570/)
   t.notRegex(paper, /มาใหม่/)
-  const next = await postAccepted(t, chief, '/audit/annual-reports', {year: '2571'})
+  const next = await postAndAssertAccepted(t, chief, '/audit/annual-reports', {year: '2571'})
   t.like((await readPageJson(chief, next)).figures.audits, [{origin: 'earlier', outcome: 'reportedLate'}])
 })
 
 test('a planned audit is listed with its outcome, and does not count as opened until its fieldwork starts', async (t) => {
   const {deps, chief} = await setUpApprovedPlan(t)
   deps.clock.today = () => '2027-10-20'
-  const report = await postAccepted(t, chief, '/audit/annual-reports', {year: '2571'})
+  const report = await postAndAssertAccepted(t, chief, '/audit/annual-reports', {year: '2571'})
   const unbegun = {opened: 0, audits: [{origin: 'plan', outcome: 'notBegun'}, undefined]}
   t.like((await readPageJson(chief, report)).figures, unbegun)
-  await postAccepted(t, chief, (await readPageJson(chief, '/audit/engagements')).unopened[0].open.action)
+  await postAndAssertAccepted(t, chief, (await readPageJson(chief, '/audit/engagements')).unopened[0].open.action)
   t.like((await readPageJson(chief, report)).figures, unbegun)
 })
 
 test('an annual report that the governor acknowledged before newer kinds of figures were introduced stays unchanged when audit records change', async (t) => {
   const {deps, chief, governor, bring} = await engagementReadyForReport(t)
-  const report = await postAccepted(t, chief, '/audit/annual-reports', {year: '2570'})
-  await postAccepted(t, chief, `${report}/edit`, words())
-  const paper = await postAccepted(t, chief, `${report}/proposal`, {route: 'governor', note: ''})
+  const report = await postAndAssertAccepted(t, chief, '/audit/annual-reports', {year: '2570'})
+  await postAndAssertAccepted(t, chief, `${report}/edit`, words())
+  const paper = await postAndAssertAccepted(t, chief, `${report}/proposal`, {route: 'governor', note: ''})
   const {audits, unreturned, reportsOverdue, openOfOthers, ...figures} = (await readPageJson(chief, report)).figures
   await writeFixture(deps, (db) =>
     db
@@ -157,7 +157,7 @@ test('an annual report that the governor acknowledged before newer kinds of figu
       .set({figures: JSON.stringify(figures)})
       .execute(),
   )
-  await postAccepted(t, governor, `${paper}/signature`, acknowledgeDecisionInput)
+  await postAndAssertAccepted(t, governor, `${paper}/signature`, acknowledgeDecisionInput)
   const signed = await pageText(chief.client, `${report}/print`)
   await bring({fieldworkEndedOn: '2026-11-11'})
   t.is(await pageText(chief.client, `${report}/print`), signed)

@@ -1,7 +1,7 @@
 import {createConnection} from 'node:net'
 import {setTimeout as pause} from 'node:timers/promises'
 import test from 'ava'
-import {extractFormErrors, postAccepted, readPageJson} from '../../../../support/audit/audit-plans.ts'
+import {extractFormErrors, postAndAssertAccepted, readPageJson} from '../../../../support/audit/audit-plans.ts'
 import {findingResponseInput, setUpAuditedAgency} from '../../../../support/audit/follow-up.ts'
 import {externalFindingInput} from '../../../../support/external-findings.ts'
 
@@ -9,7 +9,7 @@ const ask = {what: 'ใบสำคัญเดือนตุลาคม\n\n�
 
 test('each line that an auditor types becomes a document request, which is marked when overdue and hidden from other agencies', async (t) => {
   const {auditor, contact, stranger, address: path} = await setUpAuditedAgency(t)
-  await postAccepted(t, auditor, `${path}/requests`, ask)
+  await postAndAssertAccepted(t, auditor, `${path}/requests`, ask)
   const {items} = await readPageJson(auditor, `${path}/requests`)
   t.deepEqual(
     items.map(({what}: {what: string}) => what),
@@ -36,7 +36,7 @@ test('documents cannot be requested before the auditee is notified, or by an aud
 
 test('a file that the auditee has already uploaded is reported as a duplicate and not stored again', async (t) => {
   const {auditor, contact, stranger, deps, address: path} = await setUpAuditedAgency(t)
-  await postAccepted(t, auditor, `${path}/requests`, ask)
+  await postAndAssertAccepted(t, auditor, `${path}/requests`, ask)
   const [{href, id}] = (await readPageJson(contact, '/audits')).requests
   const file = (name: string, text: string) => ({field: 'files', name, bytes: Buffer.from(text)})
   t.is((await contact.client.upload(`${href}/delivery`, {note: ''}, file('ก.txt', 'หนึ่ง'))).status, 303)
@@ -55,7 +55,7 @@ test('a file that the auditee has already uploaded is reported as a duplicate an
 
 test('an interrupted upload stores nothing', async (t) => {
   const {auditor, contact, deps, address: path} = await setUpAuditedAgency(t)
-  await postAccepted(t, auditor, `${path}/requests`, ask)
+  await postAndAssertAccepted(t, auditor, `${path}/requests`, ask)
   const [{href, id}] = (await readPageJson(contact, '/audits')).requests
   const {hostname, port, origin} = new URL(contact.client.url)
   const socket = createConnection({host: hostname, port: Number(port)})
@@ -73,15 +73,15 @@ test('an interrupted upload stores nothing', async (t) => {
 
 test('a document request can be withdrawn with a reason or recorded as hand-delivered, and a conflicting second action is rejected', async (t) => {
   const {auditor, chief, contact, address: path} = await setUpAuditedAgency(t)
-  await postAccepted(t, auditor, `${path}/requests`, ask)
+  await postAndAssertAccepted(t, auditor, `${path}/requests`, ask)
   const [first, second] = (await readPageJson(auditor, `${path}/requests`)).items
-  await postAccepted(t, auditor, first.withdrawal, {reason: 'ได้จากระบบแล้ว', version: '1'})
+  await postAndAssertAccepted(t, auditor, first.withdrawal, {reason: 'ได้จากระบบแล้ว', version: '1'})
   t.is(
     (await chief.client.post(first.delivery, {deliveredOn: '12/1/2570', deliveredByName: 'ก', note: '', version: '1'}))
       .status,
     409,
   )
-  await postAccepted(t, chief, second.delivery, {
+  await postAndAssertAccepted(t, chief, second.delivery, {
     deliveredOn: '12/1/2570',
     deliveredByName: 'นางสาวใจ',
     note: '',
@@ -130,19 +130,24 @@ test('the auditee contact drafts a response, and the unit head returns it with a
   )
   t.is(incomplete.status, 422)
   t.is(incomplete.text.match(/href="#f-/g)?.length, 2)
-  await postAccepted(t, contact, `${path}/response`, findingResponseInput())
+  await postAndAssertAccepted(t, contact, `${path}/response`, findingResponseInput())
   t.is((await contact.client.post(`${path}/confirmation`, {version: '1'})).status, 403)
   t.is(
     (await contact.client.post(`${path}/response`, findingResponseInput({confirm: 'yes', version: '1'}))).status,
     403,
   )
   t.is((await rowOf(finding)).state, 'issued')
-  await postAccepted(t, head, `${path}/return`, {words: 'ระบุวันที่ใหม่', version: '1'})
+  await postAndAssertAccepted(t, head, `${path}/return`, {words: 'ระบุวันที่ใหม่', version: '1'})
   t.true((await contact.client.get(path)).text.includes('ระบุวันที่ใหม่'))
   t.is((await head.client.post(`${path}/confirmation`, {version: '2'})).status, 409)
-  await postAccepted(t, contact, `${path}/response`, findingResponseInput({actionDueOn: '15/2/2570', version: '2'}))
+  await postAndAssertAccepted(
+    t,
+    contact,
+    `${path}/response`,
+    findingResponseInput({actionDueOn: '15/2/2570', version: '2'}),
+  )
   t.is((await head.client.post(`${path}/confirmation`, {version: '2'})).status, 409)
-  await postAccepted(t, head, `${path}/confirmation`, {version: '3'})
+  await postAndAssertAccepted(t, head, `${path}/confirmation`, {version: '3'})
   const row = await rowOf(finding)
   t.is(row.state, 'responded')
   t.is(row.respondedOn, '2027-01-15')
@@ -157,7 +162,7 @@ test('the auditee’s findings are sorted by their next due date, whether for a 
   const of = {agencyId: agency, title: 'ชี้แจง สตง. ภายใน 1 กุมภาพันธ์', source: 'state-audit-office', severity: 'สูง'}
   const payload = {conditionFound: 'ไม่ประกาศราคากลาง', recommendation: 'ให้ประกาศทุกโครงการ'}
   const days = {sourceLetter: 'ตผ 0001/1', issuedOn: '5/1/2570', dueOn: '1/2/2570'}
-  await postAccepted(t, auditor, '/audit/findings/others', {...of, ...payload, ...days})
+  await postAndAssertAccepted(t, auditor, '/audit/findings/others', {...of, ...payload, ...days})
   const {findings} = await readPageJson(contact, '/audits')
   t.deepEqual(
     findings.map(({title, dueOn}: {title: string; dueOn: string}) => [title, dueOn]),
@@ -178,7 +183,7 @@ test('the response form ticks the confirmation box by default for the unit head,
   const refused = await head.client.post(path, findingResponseInput({owner: ''}))
   t.is(refused.status, 422)
   t.notRegex(refused.text, ticked, 'he had unticked it')
-  await postAccepted(t, contact, path, findingResponseInput())
+  await postAndAssertAccepted(t, contact, path, findingResponseInput())
   t.regex((await head.client.get(path)).text, ticked, 'also where he corrects what others prepared')
 })
 
@@ -186,9 +191,9 @@ test('a unit head can respond and confirm in one step, and can revise the respon
   const {head, issued, rowOf, bring} = await setUpAuditedAgency(t)
   const finding = await issued()
   const path = `/audits/findings/${finding}`
-  await postAccepted(t, head, `${path}/response`, findingResponseInput({confirm: 'yes'}))
+  await postAndAssertAccepted(t, head, `${path}/response`, findingResponseInput({confirm: 'yes'}))
   t.is((await rowOf(finding)).state, 'responded')
-  await postAccepted(
+  await postAndAssertAccepted(
     t,
     head,
     `${path}/response`,
@@ -210,12 +215,17 @@ test('when an auditee is merged during an audit, its successor sees a notice of 
   const notice = await readPageJson(successor, `/audits/${engagementId}`)
   t.regex(notice.merged, /รวมเข้ากับสำนักงานที่ดิน/)
   t.is((await successor.client.get(`/audits/${engagementId}`)).status, 200)
-  await postAccepted(t, successor, `/audits/findings/${finding}/response`, findingResponseInput({confirm: 'yes'}))
+  await postAndAssertAccepted(
+    t,
+    successor,
+    `/audits/findings/${finding}/response`,
+    findingResponseInput({confirm: 'yes'}),
+  )
 })
 
 test('on a rejected form, the language link points to the form’s page and not to the POST URL', async (t) => {
   const {auditor, contact, address: path} = await setUpAuditedAgency(t)
-  await postAccepted(t, auditor, `${path}/requests`, ask)
+  await postAndAssertAccepted(t, auditor, `${path}/requests`, ask)
   const [{href}] = (await readPageJson(contact, '/audits')).requests
   const refused = await contact.client.post(`${href}/delivery`, {}, {referer: `http://localhost${href}`})
   t.is(refused.status, 422)
@@ -235,6 +245,6 @@ test('the agency’s list says whether a finding’s date is for the response or
 
 test('an external finding without a response deadline shows its date as that of the corrective action', async (t) => {
   const {auditor, contact, agency} = await setUpAuditedAgency(t)
-  await postAccepted(t, auditor, '/audit/findings/others', externalFindingInput(agency))
+  await postAndAssertAccepted(t, auditor, '/audit/findings/others', externalFindingInput(agency))
   t.is((await readPageJson(contact, '/audits')).findings[0].dueLabel, 'กำหนดแล้วเสร็จ')
 })

@@ -2,7 +2,7 @@ import test, {type ExecutionContext} from 'ava'
 import {runComplianceCheck} from '#modules/compliance'
 import {listWithdrawalLinks, resubmitForm} from '../../../../support/audit/audit-corrections.ts'
 import {pageText, readAuditFigures} from '../../../../support/audit/audit-figures.ts'
-import {idFromPath, postAccepted, readPageJson} from '../../../../support/audit/audit-plans.ts'
+import {idFromPath, postAndAssertAccepted, readPageJson} from '../../../../support/audit/audit-plans.ts'
 import {writeFixture} from '../../../../support/audit/findings.ts'
 import {engagementReadyForReport} from '../../../../support/audit/reports.ts'
 import {readFormVersion, submitTortStep, submitWithTextFile} from '../../../../support/external-findings.ts'
@@ -19,7 +19,7 @@ async function owing(t: ExecutionContext) {
   return {
     ...office,
     agencyText: () => pageText(head.client, ofAgency),
-    reportDone: () => postAccepted(t, head, `${ofAgency}/progress`, {words: 'เสร็จแล้ว', percent: '100'}),
+    reportDone: () => postAndAssertAccepted(t, head, `${ofAgency}/progress`, {words: 'เสร็จแล้ว', percent: '100'}),
     turnTo: (day: string) => Object.assign(deps.clock, {today: () => day}),
     repay: (returned: string, onDay = '15/1/2570') =>
       resubmitForm(t, chief, `${finding}/follow-ups`, {words: 'ใบเสร็จ', returned, onDay}),
@@ -27,7 +27,7 @@ async function owing(t: ExecutionContext) {
     close: (unreturnedReason = '') => resubmitForm(t, chief, `${finding}/closure`, {words: 'ยุติ', unreturnedReason}),
     period: (from: string, to: string) => pageText(chief.client, `/audit/findings/report?from=${from}&to=${to}`),
     annual: async () =>
-      pageText(chief.client, `${await postAccepted(t, chief, '/audit/annual-reports', {year: '2570'})}/print`),
+      pageText(chief.client, `${await postAndAssertAccepted(t, chief, '/audit/annual-reports', {year: '2570'})}/print`),
     figure: async (name: string) => [
       ...new Set(
         Object.values((await readAuditFigures(chief.client, governor.client, deps.clock.today()))[name] ?? {}),
@@ -131,7 +131,7 @@ test('if money becomes owed on a finding after it was closed, the debt is shown 
 test('the annual report distinguishes a special audit’s own deadline from the standard two-month limit, and cancelling the audit raises an alert', async (t) => {
   const {deps, chief, governor, address, bring} = await engagementReadyForReport(t, {specialDueOn: '2027-01-31'})
   deps.clock.today = () => '2027-10-12'
-  const report = await postAccepted(t, chief, '/audit/annual-reports', {year: '2570'})
+  const report = await postAndAssertAccepted(t, chief, '/audit/annual-reports', {year: '2570'})
   const paper = () => pageText(chief.client, `${report}/print`)
   t.regex(await paper(), /เสร็จ 0 จาก 1 .*ตามคำสั่ง 0 จาก 1 .*ครบกำหนดเมื่อ 31 ม.ค./)
   await bring({reportSubmittedOn: '2027-01-31'})

@@ -1,6 +1,10 @@
 import test, {type ExecutionContext} from 'ava'
 import {runComplianceCheck} from '#modules/compliance'
-import {readActionsSignedOnPaper, scan, setUpAuditUnitWithDraftPlan} from '../../../../support/audit/audit-paper.ts'
+import {
+  readActionsSignedOnPaper,
+  sampleScanUpload,
+  setUpAuditUnitWithDraftPlan,
+} from '../../../../support/audit/audit-paper.ts'
 import {buildCsvUploads, findingImportCsvHeader} from '../../../../support/moving-in/audit.ts'
 import {readOpenAlertTexts} from '../../../../support/services/alerts.ts'
 
@@ -21,7 +25,7 @@ async function overdueFinding(t: ExecutionContext) {
     path,
     letterPath: `${path}/progress-letter`,
     verify: (outcome: string, onDay: string) =>
-      record(`${path}/verification`, {outcome, onDay, words: 'ตรวจแล้ว'}, [{...scan, field: 'files'}]),
+      record(`${path}/verification`, {outcome, onDay, words: 'ตรวจแล้ว'}, [{...sampleScanUpload, field: 'files'}]),
     async result() {
       await runComplianceCheck(deps, {full: true})
       const results = await chief.client.getJson('/compliance/results?rule=internal-auditors/agreed-action-on-time')

@@ -6,7 +6,7 @@ import {
   acknowledgeDecisionInput,
   idFromPath,
   instructionDecisionInput,
-  postAccepted,
+  postAndAssertAccepted,
   readPageJson,
 } from '../../../../support/audit/audit-plans.ts'
 import {writeFixture} from '../../../../support/audit/findings.ts'
@@ -30,7 +30,7 @@ async function twoFindings(t: ExecutionContext) {
   )
   await office.bring({state: 'response'})
   const head = await office.staff('unit-head', 'หัวหน้าหน่วยรับตรวจ', {unitId: office.agency})
-  const propose = () => postAccepted(t, chief, `${report}/proposal`, {route: 'governor', note: ''})
+  const propose = () => postAndAssertAccepted(t, chief, `${report}/proposal`, {route: 'governor', note: ''})
   return {
     ...office,
     second,
@@ -63,7 +63,7 @@ test('the governor’s order sets a finding’s deadline on the auditors’ and 
   const {deps, chief, governor, head, finding, report, proposeOrders, days, turnTo} = await twoFindings(t)
   const paper = await proposeOrders()
   t.deepEqual(await days(), ['2027-03-31', '2027-03-31'])
-  await postAccepted(t, governor, `${paper}/signature`, instructionDecisionInput)
+  await postAndAssertAccepted(t, governor, `${paper}/signature`, instructionDecisionInput)
   t.deepEqual(await days(), ['2027-01-29', '2027-06-30'])
   t.regex(await pageText(chief.client, `${report}/letter`), /30 มิถุนายน พ.ศ. 2570 \(ข้อตรวจพบที่\D*2\)/)
   turnTo('2027-04-20')
@@ -94,8 +94,8 @@ test('an order proposed in a report leaves the finding’s deadline unchanged if
 
 test('amending a report’s orders changes or cancels the deadlines they set, but a deadline extension survives if its order is unchanged', async (t) => {
   const {chief, governor, head, finding, second, report, proposeOrders, propose, days, id} = await twoFindings(t)
-  await postAccepted(t, governor, `${await proposeOrders()}/signature`, instructionDecisionInput)
-  await postAccepted(t, head, `${ofAgency(finding)}/extension`, {newDueOn: '15/2/2570', words: 'รอเอกสาร'})
+  await postAndAssertAccepted(t, governor, `${await proposeOrders()}/signature`, instructionDecisionInput)
+  await postAndAssertAccepted(t, head, `${ofAgency(finding)}/extension`, {newDueOn: '15/2/2570', words: 'รอเอกสาร'})
   await resubmitForm(t, chief, `${finding}/extension`, {outcome: 'grant', words: 'สมควร'})
   t.regex((await readOpenAlertTexts(governor.client)).join(), /ขยายเวลาแก้ไขข้อตรวจพบ/)
   await resubmitForm(t, chief, `${report}/revision`)
@@ -104,20 +104,20 @@ test('amending a report’s orders changes or cancels the deadlines they set, bu
   const change = {byWhen: '31/5/2570', findings: idFromPath(second)}
   await resubmitForm(t, chief, edit, {...change, agencyId: id('สำนักงานที่ดินจังหวัดมุกดาหาร')}, 422)
   await resubmitForm(t, chief, edit, change)
-  await postAccepted(t, governor, `${await propose()}/signature`, instructionDecisionInput)
+  await postAndAssertAccepted(t, governor, `${await propose()}/signature`, instructionDecisionInput)
   t.deepEqual(await days(), ['2027-02-15', '2027-05-31'])
   const [mistake] = await listWithdrawalLinks(chief, finding, 'follow-ups')
   await resubmitForm(t, chief, mistake, {dueOn: '14/2/2570'}, 422)
   await resubmitForm(t, chief, mistake)
   t.deepEqual(await days(), ['2027-01-29', '2027-05-31'])
   await resubmitForm(t, chief, `${report}/revision`)
-  await postAccepted(t, governor, `${await propose()}/signature`, acknowledgeDecisionInput)
+  await postAndAssertAccepted(t, governor, `${await propose()}/signature`, acknowledgeDecisionInput)
   t.deepEqual(await days(), ['2027-03-31', '2027-03-31'])
 })
 
 test('closing a finding with money outstanding requires a reason, and the debt stays in the reports until it is repaid', async (t) => {
   const {chief, governor, head, second, address, turnTo, proposeOrders} = await twoFindings(t)
-  await postAccepted(t, governor, `${await proposeOrders()}/signature`, instructionDecisionInput)
+  await postAndAssertAccepted(t, governor, `${await proposeOrders()}/signature`, instructionDecisionInput)
   const signed = await pageText(chief.client, `${address}/report/print`)
   const repay = (returned: string, onDay: string, status = 303) =>
     resubmitForm(t, chief, `${second}/follow-ups`, {words: 'ใบเสร็จ', returned, onDay}, status)
@@ -137,7 +137,7 @@ test('closing a finding with money outstanding requires a reason, and the debt s
   await resubmitForm(t, chief, `${second}/closure`, {words: 'ยุติ', unreturnedReason: 'ผ่อนชำระ'})
   t.regex((await readOpenAlertTexts(governor.client)).join(), /48,500/)
   turnTo('2027-10-20')
-  const annual = await postAccepted(t, chief, '/audit/annual-reports', {year: '2570'})
+  const annual = await postAndAssertAccepted(t, chief, '/audit/annual-reports', {year: '2570'})
   const later = '/audit/findings/report?from=1/10/2570&to=20/10/2570'
   const rest = /ผ่อนชำระ\)? 48,500|48,500 บาท .{0,40}ผ่อนชำระ/
   for (const path of [second, `${second}/print`, later, annual, `${annual}/print`])
@@ -162,7 +162,7 @@ test('a demand of the Auditor General requires a progress report every 60 days a
   const demand = externalFindingInput(agency, {source: 'auditor-general', replyDueOn: '', dueOn: '3/7/2570'})
   for (const wrong of [{receivedOn: ''}, {dueOn: '4/7/2570'}, {replyDueOn: '5/1/2570'}])
     t.is((await chief.client.post('/audit/findings/others', {...demand, ...wrong})).status, 422)
-  const finding = await postAccepted(t, chief, '/audit/findings/others', demand)
+  const finding = await postAndAssertAccepted(t, chief, '/audit/findings/others', demand)
   t.is((await rowOf(finding)).replyDueOn, '2027-01-04')
   const breaches = async () => {
     await runComplianceCheck(deps, {full: true})

@@ -2,7 +2,7 @@ import test from 'ava'
 import {transact} from '#core'
 import {issueFindings} from '#modules/audit/follow-up/finding/draft/draft.actions.ts'
 import {startCorrectiveActions} from '#modules/audit/follow-up/finding/follow-up/follow-up.actions.ts'
-import {postAccepted, readPageJson} from '../../../../support/audit/audit-plans.ts'
+import {postAndAssertAccepted, readPageJson} from '../../../../support/audit/audit-plans.ts'
 import {findingInput, insertTestWorkingPaper, setUpAuditInFieldwork} from '../../../../support/audit/findings.ts'
 import {quick} from '../../../../support/marks.ts'
 
@@ -28,7 +28,7 @@ test('a draft finding may be incomplete and lists its missing parts; an issued f
   t.is(late.status, 409)
   t.regex(late.text, /แก้ทีหลัง/, 'what was typed is still there')
   t.is((await auditor.client.post(`${whole}/withdrawal`, {reason: 'ผิด', version: '2'})).status, 409)
-  await postAccepted(t, auditor, `${part}/withdrawal`, {reason: 'ไม่มีหลักฐานเพียงพอ', version: '1'})
+  await postAndAssertAccepted(t, auditor, `${part}/withdrawal`, {reason: 'ไม่มีหลักฐานเพียงพอ', version: '1'})
   const page = await readPageJson(auditor, part)
   t.is(page.badge.label, 'ถอนแล้ว')
   t.regex(JSON.stringify(page.history), /ไม่มีหลักฐานเพียงพอ/)
@@ -48,7 +48,7 @@ test('after the governor’s decision, findings with a response move to in progr
 test('when two users edit one finding, the second gets a conflict that shows both texts', async (t) => {
   const {chief, auditor, agency, add, rowOf} = await setUpAuditInFieldwork(t)
   const made = await add()
-  await postAccepted(
+  await postAndAssertAccepted(
     t,
     chief,
     made,
@@ -111,7 +111,7 @@ test('a serious finding must be reported to the governor by letter within one wo
   const early = {reportedOn: '14/1/2570', letter: 'มห 0017.6/12', version: '2'}
   t.is((await chief.client.post(`${made}/urgent-report`, early)).status, 422, 'not before it was noted')
   const told = {...early, reportedOn: '15/1/2570'}
-  await postAccepted(t, chief, `${made}/urgent-report`, told)
+  await postAndAssertAccepted(t, chief, `${made}/urgent-report`, told)
   t.like(await rowOf(made), {seriousReportedOn: '2027-01-15', seriousLetter: 'มห 0017.6/12'})
   t.is((await chief.client.post(`${made}/urgent-report`, {...told, version: '3'})).status, 409, 'once')
   t.is((await readPageJson(auditor, made)).urgent.tone, 'good')
@@ -119,7 +119,7 @@ test('a serious finding must be reported to the governor by letter within one wo
   const memo = await governor.client.get(`${made}/urgent-report/print`)
   t.regex(memo.text, /รายงานด่วนข้อตรวจพบ/)
   t.true(memo.text.includes(`ที่</strong> ${told.letter}<`), 'its number')
-  await postAccepted(t, auditor, made, findingInput(agency, {severity: 'ต่ำ', version: '3'}))
+  await postAndAssertAccepted(t, auditor, made, findingInput(agency, {severity: 'ต่ำ', version: '3'}))
   t.is((await rowOf(made)).seriousNotedOn, '2027-01-15', 'what was reported stays on record')
 })
 
@@ -128,7 +128,7 @@ test('a serious finding that was reported late stays marked as late', async (t) 
   const made = await add({severity: 'ร้ายแรง', seriousNotedOn: '4/1/2570'})
   t.is((await readPageJson(auditor, made)).urgent.tone, 'danger')
   t.regex(JSON.stringify(await readPageJson(chief, '/')), /findings\/urgent","tone":"danger"/)
-  await postAccepted(t, chief, `${made}/urgent-report`, {reportedOn: '15/1/2570', letter: 'ก 1', version: '1'})
+  await postAndAssertAccepted(t, chief, `${made}/urgent-report`, {reportedOn: '15/1/2570', letter: 'ก 1', version: '1'})
   t.regex((await readPageJson(auditor, made)).urgent.text, /ซึ่งเกินกำหนด/)
 })
 
@@ -141,7 +141,7 @@ test('a finding cites working papers of its engagement, and no others', async (t
   const references = async () =>
     (await readPageJson(auditor, made)).papers.map(({reference}: {reference: string}) => reference)
   t.deepEqual(await references(), ['A-1', 'A-2'])
-  await postAccepted(t, auditor, made, findingInput(agency, {papers: [second], version: '1'}))
+  await postAndAssertAccepted(t, auditor, made, findingInput(agency, {papers: [second], version: '1'}))
   t.deepEqual(await references(), ['A-2'])
   const strange = await auditor.client.post(made, findingInput(agency, {papers: [row.id], version: '2'}))
   t.is(strange.status, 422)
@@ -173,7 +173,7 @@ test('an auditor can add and remove a draft finding’s attachment, and the audi
   const head = await staff('unit-head', 'คลังจังหวัด', {unitId: id('สำนักงานคลังจังหวัดมุกดาหาร')})
   t.is((await head.client.get(file.href)).status, 404)
   t.is((await auditor.client.post(`${made}/files`, {})).status, 422, 'no file')
-  await postAccepted(t, auditor, `${made}/files/${file.id}/removal`)
+  await postAndAssertAccepted(t, auditor, `${made}/files/${file.id}/removal`)
   t.is((await readPageJson(auditor, made)).files.length, 0)
 })
 

@@ -1,11 +1,11 @@
 import test, {type ExecutionContext} from 'ava'
 import {requiredAnnualReportParts} from '#modules/audit/follow-up/annual-report/annual-report.ts'
-import {createLinkedForm} from '../../../../duties/linked-form.ts'
+import {createFormSubmitterForLink} from '../../../../duties/linked-form.ts'
 import {setToday} from '../../../../duties/scenarios.ts'
 import {pageText} from '../../../../support/audit/audit-figures.ts'
-import {auditOffice} from '../../../../support/audit/audit-office.ts'
-import {postAccepted} from '../../../../support/audit/audit-plans.ts'
-import {evidenceUploads, treasury, verificationInput} from '../../../../support/audit/duties.ts'
+import {setUpAuditOffice} from '../../../../support/audit/audit-office.ts'
+import {postAndAssertAccepted} from '../../../../support/audit/audit-plans.ts'
+import {evidenceUploads, treasuryOfficeName, verificationInput} from '../../../../support/audit/duties.ts'
 import {externalFindingInput} from '../../../../support/external-findings.ts'
 
 const nextPeriod = '/audit/findings/report?from=1/10/2570&to=20/10/2570'
@@ -15,14 +15,14 @@ const nextPeriod = '/audit/findings/report?from=1/10/2570&to=20/10/2570'
  * outstanding. A third finding is closed.
  */
 async function reportedYear(t: ExecutionContext, sentOn = '2027-10-01') {
-  const {deps, chief, id} = await auditOffice(t)
-  const form = (path: string) => createLinkedForm(t, chief.client, path)
+  const {deps, chief, id} = await setUpAuditOffice(t)
+  const form = (path: string) => createFormSubmitterForLink(t, chief.client, path)
   const add = (title: string, more = {}) =>
-    postAccepted(
+    postAndAssertAccepted(
       t,
       chief,
       '/audit/findings/others',
-      externalFindingInput(id(treasury), {
+      externalFindingInput(id(treasuryOfficeName), {
         title,
         damage: '',
         receivedOn: '',
@@ -38,14 +38,14 @@ async function reportedYear(t: ExecutionContext, sentOn = '2027-10-01') {
   const findings = {owing: await add('เบิกซ้ำ', {toReturn: '1,000'}), open: await add('ทะเบียน'), closed: await add('พัสดุ')}
   await close(findings.closed)
   setToday(deps, sentOn)
-  const annual = await postAccepted(t, chief, '/audit/annual-reports', {year: '2570'})
+  const annual = await postAndAssertAccepted(t, chief, '/audit/annual-reports', {year: '2570'})
   await form(`${annual}/edit`).send(Object.fromEntries(requiredAnnualReportParts.map((part) => [part, 'ไม่มี'])))
-  await postAccepted(t, chief, `${annual}/proposal`, {route: 'governor', note: ''})
+  await postAndAssertAccepted(t, chief, `${annual}/proposal`, {route: 'governor', note: ''})
   const {text} = await chief.client.get('/audit/findings/report?from=1/10/2569&to=30/9/2570')
   const [, copies = '', periodTo] = /(\/documents\/[\w/-]+\/signed-copies)[^"]*(\d{4}-\d\d-\d\d)"/.exec(text) ?? []
   await form(`${copies}?periodTo=${periodTo}`).send({letter: 'มห 901', signedOn: sentOn})
   setToday(deps, '2027-10-20')
-  const next = await postAccepted(t, chief, '/audit/annual-reports', {year: '2571'})
+  const next = await postAndAssertAccepted(t, chief, '/audit/annual-reports', {year: '2571'})
   const readNext = () => Promise.all([nextPeriod, next, `${next}/print`].map((path) => pageText(chief.client, path)))
   return {...findings, client: chief.client, annual, copies, form, add, close, readNext}
 }

@@ -1,7 +1,12 @@
 import {read as readWorkbook, write} from '@e965/xlsx'
 import test from 'ava'
 import {fetchPageText} from '../../../../support/answers.ts'
-import {extractFormErrors, idFromPath, postAccepted, readPageJson} from '../../../../support/audit/audit-plans.ts'
+import {
+  extractFormErrors,
+  idFromPath,
+  postAndAssertAccepted,
+  readPageJson,
+} from '../../../../support/audit/audit-plans.ts'
 import {setUpAuditedAgency} from '../../../../support/audit/follow-up.ts'
 import {externalFindingInput, submitWithTextFile} from '../../../../support/external-findings.ts'
 import {followToImportPreview} from '../../../../support/services/sent-tables.ts'
@@ -13,13 +18,13 @@ test('the findings list shows an external finding’s letter number, amounts and
   const finding =
     (await submitWithTextFile(auditor, others, externalFindingInput(agency, {toReturn: '40,000'}), 'หนังสือ.txt'))
       .location ?? ''
-  await postAccepted(t, auditor, `${finding}/follow-ups`, {
+  await postAndAssertAccepted(t, auditor, `${finding}/follow-ups`, {
     onDay: '5/1/2570',
     words: 'ก',
     returned: '1,500',
     version: '1',
   })
-  await postAccepted(
+  await postAndAssertAccepted(
     t,
     auditor,
     others,
@@ -55,19 +60,19 @@ test('the findings list shows an external finding’s letter number, amounts and
 test('findings from the same external letter share its scan, and a finding from another letter does not', async (t) => {
   const {auditor, agency} = await setUpAuditedAgency(t)
   await submitWithTextFile(auditor, others, externalFindingInput(agency), 'หนังสือ.txt')
-  const second = await postAccepted(t, auditor, others, externalFindingInput(agency, {title: 'ข้อสอง'}))
+  const second = await postAndAssertAccepted(t, auditor, others, externalFindingInput(agency, {title: 'ข้อสอง'}))
   t.like(await readPageJson(auditor, second), {filesOfLetter: true, files: [{name: 'หนังสือ.txt', removal: null}]})
-  const foreign = await postAccepted(t, auditor, others, externalFindingInput(agency, {sourceLetter: 'ตผ 9'}))
+  const foreign = await postAndAssertAccepted(t, auditor, others, externalFindingInput(agency, {sourceLetter: 'ตผ 9'}))
   t.deepEqual((await readPageJson(auditor, foreign)).files, [])
 })
 
 test('one reply can cover several findings of an external letter, set the next reply’s due date, and be withdrawn', async (t) => {
   const {auditor, governor, agency, rowOf, issued} = await setUpAuditedAgency(t)
-  const first = await postAccepted(t, auditor, others, externalFindingInput(agency))
+  const first = await postAndAssertAccepted(t, auditor, others, externalFindingInput(agency))
   const typed = (await readPageJson(auditor, `${others}/new?letterOf=${idFromPath(first)}`)).form.fields
   t.like(typed, {sourceLetter: {value: 'ตผ 0056/12'}, title: {value: ''}})
-  const second = await postAccepted(t, auditor, others, externalFindingInput(agency, {title: 'ข้อสอง'}))
-  const foreign = await postAccepted(t, auditor, others, externalFindingInput(agency, {sourceLetter: 'ตผ 9'}))
+  const second = await postAndAssertAccepted(t, auditor, others, externalFindingInput(agency, {title: 'ข้อสอง'}))
+  const foreign = await postAndAssertAccepted(t, auditor, others, externalFindingInput(agency, {sourceLetter: 'ตผ 9'}))
   const form = `${first}/source-reply`
   const reply = {
     letter: 'มห 0017.6/9',
@@ -88,8 +93,8 @@ test('one reply can cover several findings of an external letter, set the next r
   const [shown] = (await readPageJson(governor, second)).sections[0].model.replies
   t.like(shown, {letter: 'มห 0017.6/9', sentOn: '2027-01-08', late: 'ช้ากว่ากำหนด 4 วัน'})
   t.is((await governor.client.get(shown.files[0].href)).status, 200)
-  await postAccepted(t, auditor, form, {letter: 'มห 0017.6/20', sentOn: '15/1/2570', version: '2'})
-  await postAccepted(t, auditor, `${second}/source-reply/withdrawal`, {reason: 'ไม่ได้ตอบข้อนี้', version: '2'})
+  await postAndAssertAccepted(t, auditor, form, {letter: 'มห 0017.6/20', sentOn: '15/1/2570', version: '2'})
+  await postAndAssertAccepted(t, auditor, `${second}/source-reply/withdrawal`, {reason: 'ไม่ได้ตอบข้อนี้', version: '2'})
   t.deepEqual(await due(), [null, '2027-01-04', '2027-01-04'])
   const row = (await readPageJson(auditor, '/audit/findings')).items.find(({href}: {href: string}) => href === first)
   t.is(row.reply.label, 'ตอบแล้วเมื่อ 15 ม.ค. 2570')
@@ -98,23 +103,32 @@ test('one reply can cover several findings of an external letter, set the next r
 
 test('a reply to the external body is still due after the finding is closed', async (t) => {
   const {auditor, agency} = await setUpAuditedAgency(t)
-  const finding = await postAccepted(t, auditor, others, externalFindingInput(agency, {damage: ''}))
+  const finding = await postAndAssertAccepted(t, auditor, others, externalFindingInput(agency, {damage: ''}))
   await submitWithTextFile(
     auditor,
     `${finding}/verification`,
     {outcome: 'verified', onDay: '15/1/2570', words: 'ก', version: '1'},
     'ก.txt',
   )
-  await postAccepted(t, auditor, `${finding}/closure`, {words: 'แก้ไขแล้ว', version: '2'})
+  await postAndAssertAccepted(t, auditor, `${finding}/closure`, {words: 'แก้ไขแล้ว', version: '2'})
   t.like((await readPageJson(auditor, '/audit/findings?what=reply')).items, [{href: finding}])
-  await postAccepted(t, auditor, `${finding}/source-reply`, {letter: 'มห 1', sentOn: '15/1/2570', version: '3'})
+  await postAndAssertAccepted(t, auditor, `${finding}/source-reply`, {
+    letter: 'มห 1',
+    sentOn: '15/1/2570',
+    version: '3',
+  })
   t.deepEqual((await readPageJson(auditor, '/audit/findings?what=reply')).items, [])
 })
 
 test('an external finding must refer to an auditable area of its own agency, and must have consistent dates', async (t) => {
   const {auditor, agency, id, rowOf} = await setUpAuditedAgency(t)
   const subject = idFromPath(
-    await postAccepted(t, auditor, '/audit/universe', {year: '2570', agencyId: agency, kind: 'vehicles', name: 'ถนน'}),
+    await postAndAssertAccepted(t, auditor, '/audit/universe', {
+      year: '2570',
+      agencyId: agency,
+      kind: 'vehicles',
+      name: 'ถนน',
+    }),
   )
   const problems = async (more: Record<string, string>) =>
     extractFormErrors((await auditor.client.post(others, externalFindingInput(agency, more))).text)
@@ -122,15 +136,15 @@ test('an external finding must refer to an auditable area of its own agency, and
   t.is((await problems({auditableId: agency, receivedOn: '16/1/2570'})).split('; ').length, 2)
   t.is((await problems({receivedOn: '1/11/2569', replyDueOn: '1/11/2569', title: ''})).split('; ').length, 3)
   t.regex((await auditor.client.get(`${others}/new`)).text, new RegExp(`<option value="${subject}"`))
-  const finding = await postAccepted(t, auditor, others, externalFindingInput(agency, {auditableId: subject}))
+  const finding = await postAndAssertAccepted(t, auditor, others, externalFindingInput(agency, {auditableId: subject}))
   t.like(await rowOf(finding), {auditableId: subject, receivedOn: '2026-11-05'})
 })
 
 test('a printed external finding shows its letter and replies, and the follow-up report names its source', async (t) => {
   const {auditor, governor, agency} = await setUpAuditedAgency(t)
-  const finding = await postAccepted(t, auditor, others, externalFindingInput(agency))
+  const finding = await postAndAssertAccepted(t, auditor, others, externalFindingInput(agency))
   const reply = {letter: 'มห 0017.6/9', sentOn: '20/12/2569', nextDueOn: '10/1/2570', version: '1'}
-  await postAccepted(t, auditor, `${finding}/source-reply`, reply)
+  await postAndAssertAccepted(t, auditor, `${finding}/source-reply`, reply)
   const sheet = await fetchPageText(governor, `${finding}/print`)
   t.regex(sheet, /ตผ 0056\/12 ลงวันที่ 2 พฤศจิกายน.*5 พฤศจิกายน.*มห 0017\.6\/9 ลงวันที่ 20 ธันวาคม.*10 มกราคม.*ถนนสั้นกว่าแบบ/)
   t.notRegex(sheet, /แจ้งหน่วยรับตรวจเมื่อ|กระดาษทำการ|สาเหตุ|ข้อตรวจพบที่ 0/)
@@ -142,7 +156,7 @@ test('a printed external finding shows its letter and replies, and the follow-up
 
 test('importing the findings export recognises both external and internal findings as already existing', async (t) => {
   const {auditor, agency, issued} = await setUpAuditedAgency(t)
-  await postAccepted(t, auditor, others, externalFindingInput(agency))
+  await postAndAssertAccepted(t, auditor, others, externalFindingInput(agency))
   await issued()
   const {client} = auditor
   const file = await fetch(`${client.url}/audit/findings/export.xlsx`, {headers: {cookie: client.cookie ?? ''}})
@@ -156,7 +170,7 @@ test('importing the findings export recognises both external and internal findin
 
 test('the import of findings accepts the heading that earlier exports gave to the severity', async (t) => {
   const {auditor, agency} = await setUpAuditedAgency(t)
-  await postAccepted(t, auditor, others, externalFindingInput(agency))
+  await postAndAssertAccepted(t, auditor, others, externalFindingInput(agency))
   const {client} = auditor
   const file = await fetch(`${client.url}/audit/findings/export.xlsx`, {headers: {cookie: client.cookie ?? ''}})
   const book = readWorkbook(await file.bytes(), {cellNF: true})

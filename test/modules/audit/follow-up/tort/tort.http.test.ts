@@ -1,7 +1,12 @@
 import test, {type ExecutionContext} from 'ava'
-import {awaitPendingAccessRecords} from '#core'
+import {awaitPendingAccessLogWrites} from '#core'
 import type {Staff} from '../../../../support/audit/audit-office.ts'
-import {extractFormErrors, idFromPath, postAccepted, readPageJson} from '../../../../support/audit/audit-plans.ts'
+import {
+  extractFormErrors,
+  idFromPath,
+  postAndAssertAccepted,
+  readPageJson,
+} from '../../../../support/audit/audit-plans.ts'
 import {setUpAuditedAgency} from '../../../../support/audit/follow-up.ts'
 import {
   externalFindingInput,
@@ -22,7 +27,7 @@ async function damaged(t: ExecutionContext) {
   const second = await staff('auditor', 'ผู้ตรวจสอบอีกคน', {
     officialId: await insertTestOfficial(deps, unit, {firstName: 'สาม'}),
   })
-  const finding = await postAccepted(t, auditor, '/audit/findings/others', externalFindingInput(agency))
+  const finding = await postAndAssertAccepted(t, auditor, '/audit/findings/others', externalFindingInput(agency))
   const take = (kind: string, form: Record<string, string>, who = auditor) =>
     submitTortStep(t, who, finding, kind, form)
   const ruled = async () => {
@@ -104,7 +109,7 @@ test('only the governor, the chief auditor and the auditor in charge see who may
   t.is((await head.client.get(tort)).status, 404)
   t.is((await second.client.post(`${tort}/withdrawal`, {reason: 'ก', version: '6'})).status, 403)
   t.is((await governor.client.post(`${tort}/withdrawal`, {reason: 'ก', version: '6'})).status, 403)
-  await awaitPendingAccessRecords()
+  await awaitPendingAccessLogWrites()
   const looked = await deps.db
     .selectFrom('event')
     .select('actor')
@@ -114,14 +119,14 @@ test('only the governor, the chief auditor and the auditor in charge see who may
   t.deepEqual(looked.map(({actor}) => actor).sort(), ['ผู้ตรวจสอบ', 'ผู้ว่า', 'หัวหน้าตรวจสอบ'].sort())
 
   t.is((await auditor.client.get(`${tort}/handover`)).status, 403)
-  await postAccepted(t, chief, `${tort}/handover`, {auditorId: idOf(second), reason: 'ลาศึกษา', version: '6'})
+  await postAndAssertAccepted(t, chief, `${tort}/handover`, {auditorId: idOf(second), reason: 'ลาศึกษา', version: '6'})
   t.deepEqual([await sees(second), await sees(auditor)], [all, none])
   t.is((await second.client.get(`/audit/torts/${id}`)).location, tort)
 })
 
 test('an auditor with a relative at the agency can neither open its tort case nor take it over', async (t) => {
   const {second, chief, agency, tort, take} = await damaged(t)
-  await postAccepted(t, second, `/audit/auditors/${idOf(second)}/kin`, {
+  await postAndAssertAccepted(t, second, `/audit/auditors/${idOf(second)}/kin`, {
     relation: 'spouse',
     name: 'นางคู่ สมรส',
     agencyId: agency,
@@ -190,9 +195,9 @@ test('a mistyped step of a tort case can be corrected or withdrawn with a reason
   const typed = {onDay: '11/11/2569', letter: 'คำสั่งที่ถูก', reason: 'พิมพ์ผิด', version: '5'}
   const refused = await auditor.client.post(committee, {...typed, onDay: '2/12/2569', reason: ''})
   t.is(extractFormErrors(refused.text).split('; ').length, 2)
-  await postAccepted(t, auditor, committee, typed)
+  await postAndAssertAccepted(t, auditor, committee, typed)
   t.regex((await readPageJson(auditor, tort)).history[0].note, /มห 1\/1 → คำสั่งที่ถูก.*พิมพ์ผิด/)
-  await postAccepted(t, auditor, `${tort}/withdrawal`, {reason: 'เป็นของเรื่องอื่น', version: '6'})
+  await postAndAssertAccepted(t, auditor, `${tort}/withdrawal`, {reason: 'เป็นของเรื่องอื่น', version: '6'})
   t.like(await readPageJson(auditor, tort), {
     amount: 100_000_00,
     next: {stage: 'ruling'},
@@ -210,7 +215,7 @@ test('only the chief auditor closes a case early, and withdrawing the closure re
   t.is((await auditor.client.post(`${tort}/steps/new/closed`, {...closing, version: '0'})).status, 403)
   await take('closed', closing, chief)
   t.is((await readPageJson(chief, '/audit/torts')).total, 0)
-  await postAccepted(t, chief, `${tort}/withdrawal`, {reason: 'พบหลักฐานใหม่', version: '2'})
+  await postAndAssertAccepted(t, chief, `${tort}/withdrawal`, {reason: 'พบหลักฐานใหม่', version: '2'})
   t.like((await readPageJson(chief, '/audit/torts')).items, [{next: 'report'}])
 })
 
@@ -219,8 +224,8 @@ test('time limits come from the office’s settings, and the page states this', 
   await ruled()
   t.like((await readPageJson(auditor, tort)).next, {dueOn: '2026-12-11', why: 'ระยะเวลา 7 วัน ตามที่สำนักงานกำหนดเอง'})
   const admin = await staff('administrator', 'ผู้ดูแล')
-  await postAccepted(t, admin, '/settings/audit.tort.sendingDays', {value: '50', reason: 'นิติกรแจ้ง'})
-  await postAccepted(t, admin, '/settings/audit.tort.rulingYears', {value: '3', reason: 'นิติกรแจ้ง'})
+  await postAndAssertAccepted(t, admin, '/settings/audit.tort.sendingDays', {value: '50', reason: 'นิติกรแจ้ง'})
+  await postAndAssertAccepted(t, admin, '/settings/audit.tort.rulingYears', {value: '3', reason: 'นิติกรแจ้ง'})
   const page = await readPageJson(auditor, tort)
   t.is(page.next.dueOn, '2027-01-23')
   t.regex(page.limitations[0].value, /^4 ธันวาคม พ.ศ. 2572/)
@@ -244,7 +249,7 @@ test('damage in the audit unit’s own finding is tracked once the finding is is
     {outcome: 'verified', onDay: '15/1/2570', words: 'ก', version: await version()},
     'ก.txt',
   )
-  await postAccepted(t, auditor, `${finding}/closure`, {
+  await postAndAssertAccepted(t, auditor, `${finding}/closure`, {
     words: 'แก้ไขแล้ว',
     unreturnedReason: 'เรียกทางละเมิด',
     version: await version(),

@@ -1,12 +1,12 @@
 import test from 'ava'
 import {fetchPageText, setUpFindingResponses} from '../../../../support/answers.ts'
-import {postAccepted, readPageJson} from '../../../../support/audit/audit-plans.ts'
+import {postAndAssertAccepted, readPageJson} from '../../../../support/audit/audit-plans.ts'
 import {setUpAuditedAgency} from '../../../../support/audit/follow-up.ts'
 import {externalFindingInput, submitTortStep} from '../../../../support/external-findings.ts'
 
 test('refunds and tort payments are added together in the findings list and in the governor’s report', async (t) => {
   const {auditor, governor, agency} = await setUpAuditedAgency(t)
-  const finding = await postAccepted(
+  const finding = await postAndAssertAccepted(
     t,
     auditor,
     '/audit/findings/others',
@@ -14,7 +14,7 @@ test('refunds and tort payments are added together in the findings list and in t
   )
   const take = (kind: string, form: Record<string, string>) => submitTortStep(t, auditor, finding, kind, form)
   const onBoard = async () => (await readPageJson(governor, '/audit/findings')).items[0]
-  await postAccepted(t, auditor, `${finding}/follow-ups`, {
+  await postAndAssertAccepted(t, auditor, `${finding}/follow-ups`, {
     onDay: '5/1/2570',
     words: 'ก',
     returned: '20,000',
@@ -41,7 +41,7 @@ test('the annual report counts tort payments as money returned', async (t) => {
   const finding = `/audit/findings/${await issued({damage: '5,000'})}`
   await submitTortStep(t, auditor, finding, 'reported', {onDay: '15/1/2570', amount: '5,000'})
   await submitTortStep(t, auditor, finding, 'payment', {onDay: '15/1/2570', amount: '2,000'})
-  const report = await postAccepted(t, auditor, '/audit/annual-reports', {year: '2570'})
+  const report = await postAndAssertAccepted(t, auditor, '/audit/annual-reports', {year: '2570'})
   t.is((await readPageJson(auditor, report)).figures.returned, 200_000)
 })
 
@@ -66,12 +66,12 @@ for (const [how, payload] of [
 
 test('an auditor who becomes impaired can no longer work on their case, and the chief auditor is prompted to reassign it', async (t) => {
   const {auditor, chief, agency} = await setUpAuditedAgency(t)
-  const finding = await postAccepted(t, auditor, '/audit/findings/others', externalFindingInput(agency))
+  const finding = await postAndAssertAccepted(t, auditor, '/audit/findings/others', externalFindingInput(agency))
   const tort = `${finding}/tort`
   await submitTortStep(t, auditor, finding, 'reported', {onDay: '6/11/2569', amount: '5,000', words: 'สงสัยผู้ควบคุมงาน'})
   const [{correct}] = (await readPageJson(auditor, tort)).steps
   const kin = {relation: 'spouse', name: 'นางคู่ สมรส', agencyId: agency}
-  await postAccepted(t, auditor, `/audit/auditors/${auditor.caller.actor.officialId}/kin`, kin)
+  await postAndAssertAccepted(t, auditor, `/audit/auditors/${auditor.caller.actor.officialId}/kin`, kin)
   const committee = {onDay: '10/11/2569', letter: 'มห 1/2', version: '2'}
   t.is((await auditor.client.post(`${tort}/steps/new/committee`, committee)).status, 403)
   t.is((await auditor.client.get(correct)).status, 403)

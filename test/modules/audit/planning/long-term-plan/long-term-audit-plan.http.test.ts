@@ -4,14 +4,14 @@ import {newId} from '#lib'
 import {listLongTermPlansCoveringYear} from '#modules/audit/planning/long-term-plan/long-term-audit-plan.store.ts'
 import {mergeUnit} from '#modules/personnel/unit/unit.actions.ts'
 import {verifyTrail} from '#services/seals'
-import {auditOffice, type Staff} from '../../../../support/audit/audit-office.ts'
+import {type Staff, setUpAuditOffice} from '../../../../support/audit/audit-office.ts'
 import {consoleCaller} from '../../../../support/console.ts'
 import {countQueries} from '../../../../support/queries.ts'
 
 const list = '/audit/long-term-plans'
 const plan = {fromYear: '2571', toYear: '2575', strategy: 'มุ่งโครงการที่มีความเสี่ยงสูง\n\nตรวจทุกหน่วยงานอย่างน้อยหนึ่งครั้ง'}
 
-type Office = Awaited<ReturnType<typeof auditOffice>>
+type Office = Awaited<ReturnType<typeof setUpAuditOffice>>
 
 const read = async ({client}: Pick<Staff, 'client'>, path: string) => (await client.getJson(path)).json()
 
@@ -25,7 +25,7 @@ const item = (office: Office, more: Record<string, string | string[]> = {}) => (
 })
 
 async function drafted(t: ExecutionContext, more: Partial<typeof plan> = {}) {
-  const office = await auditOffice(t)
+  const office = await setUpAuditOffice(t)
   const made = await office.auditor.client.post(list, {...plan, ...more})
   t.is(made.status, 303, made.text)
   return {...office, address: made.location ?? ''}
@@ -151,7 +151,7 @@ test('a rejected plan can be copied into a new draft with its items', async (t) 
 })
 
 test('a long-term plan requires three to five years and a strategy; all errors are reported together and the input is preserved', async (t) => {
-  const {auditor} = await auditOffice(t)
+  const {auditor} = await setUpAuditOffice(t)
   for (const toYear of ['2572', '2576', '2570']) {
     const wrong = await auditor.client.post(list, {fromYear: '๒๕๗๑', toYear, strategy: ''})
     t.is(wrong.status, 422, toYear)
@@ -317,7 +317,7 @@ test('a conflicting edit shows both users’ values, and can then be resubmitted
 })
 
 test('a form that is sent twice has one effect', async (t) => {
-  const office = await auditOffice(t)
+  const office = await setUpAuditOffice(t)
   const {auditor} = office
   const submission = newId()
   const first = await auditor.client.post(list, {...plan, submission})

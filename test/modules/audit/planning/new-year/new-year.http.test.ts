@@ -8,7 +8,7 @@ import {
   extractFormErrors,
   idFromPath,
   planItemInput,
-  postAccepted,
+  postAndAssertAccepted,
   readPageJson,
   setUpAuditPlanning,
 } from '../../../../support/audit/audit-plans.ts'
@@ -22,7 +22,11 @@ import {
 } from '../../../../support/audit/schedule.ts'
 import {confirmAsSecondPerson} from '../../../../support/personnel/comparison.ts'
 import {setUpFourAccountOffice} from '../../../../support/services/four-accounts.ts'
-import {createPlannedAudit, planItem, submitAcceptedWithScan} from '../../../../support/services/paper-acts.ts'
+import {
+  buildTreasuryPlanItemInput,
+  createPlannedAudit,
+  submitAcceptedWithScan,
+} from '../../../../support/services/paper-acts.ts'
 
 const carryOver = '/audit/plans/carry-over'
 const draft = '/audit/plans/draft'
@@ -56,22 +60,27 @@ async function yearEnding(t: ExecutionContext) {
   const office = await setUpAuditPlanning(t)
   const {deps, chief, governor, plan, road} = office
   for (const what of ['ตรวจถนน', 'ตรวจพัสดุ', 'ตรวจเงินยืม'])
-    await postAccepted(
+    await postAndAssertAccepted(
       t,
       chief,
       `${plan}/items`,
       planItemInput(office, {what, auditableId: what === 'ตรวจถนน' ? idFromPath(road) : ''}),
     )
   const approve = async (path: string) =>
-    postAccepted(t, governor, `${await postAccepted(t, chief, `${path}/proposal`, proposal)}/signature`, approveInput)
+    postAndAssertAccepted(
+      t,
+      governor,
+      `${await postAndAssertAccepted(t, chief, `${path}/proposal`, proposal)}/signature`,
+      approveInput,
+    )
   await approve(plan)
   const unopened = async (year: number): Promise<string[]> =>
     (await readPageJson(chief, `/audit/engagements?year=${year}`)).unopened.map(
       (it: {open: {action: string}}) => it.open.action,
     )
   const [first = '', second = '', third = ''] = await unopened(2571)
-  const roads = await postAccepted(t, chief, first)
-  const stores = await postAccepted(t, chief, second)
+  const roads = await postAndAssertAccepted(t, chief, first)
+  const stores = await postAndAssertAccepted(t, chief, second)
   deps.clock.today = () => '2028-08-15'
   const reportRoads = () =>
     writeFixture(deps, (db) =>
@@ -111,7 +120,7 @@ test('the new plan carries over or drops unfinished audits, and the records of b
   t.regex(await textOf(chief, roads), /ยกไปอยู่ในแผนปีงบประมาณ 2572/)
   t.regex(await textOf(chief, plan), /ยกไปแผนปีงบประมาณ 2572.*ให้ยกเลิกตามแผน/)
   t.regex((await textOf(chief, `${next}/print`)).replace(/<[^>]+>|\p{Cf}/gu, ''), /ยกมาจาก.*ขออนุมัติยกเลิก.*ตรวจพัสดุ/s)
-  await postAccepted(t, chief, `${next}/publication`, {publishedOn: '15/8/2571', publishedLetter: 'มห 1/1'})
+  await postAndAssertAccepted(t, chief, `${next}/publication`, {publishedOn: '15/8/2571', publishedLetter: 'มห 1/1'})
   t.is((await readPageJson(await office.staff('unit-head', 'คลัง', {unitId: office.agency}), next)).items.length, 2)
 
   deps.clock.today = () => '2028-10-05'
@@ -121,10 +130,10 @@ test('the new plan carries over or drops unfinished audits, and the records of b
     (await readPageJson(chief, '/audit/schedule?year=2572')).unplaced.map((it: {left: number}) => it.left)
   t.deepEqual(await left(), [12, 10, 30])
   const proposed = await readPageJson(chief, '/audit/schedule/proposal?year=2572')
-  await postAccepted(t, chief, '/audit/schedule/proposal?year=2572', acceptScheduleInput(proposed))
+  await postAndAssertAccepted(t, chief, '/audit/schedule/proposal?year=2572', acceptScheduleInput(proposed))
   t.deepEqual(await left(), [])
   const figures = async (year: string) =>
-    (await readPageJson(chief, await postAccepted(t, chief, '/audit/annual-reports', {year}))).figures
+    (await readPageJson(chief, await postAndAssertAccepted(t, chief, '/audit/annual-reports', {year}))).figures
   const carried = {outcome: 'notBegun', fate: {outcome: 'carried', reason, day: '2028-08-15'}}
   const dropped = {outcome: 'cancelled', fate: {outcome: 'dropped'}}
   t.like(await figures('2571'), {plannedItems: 3, audits: [carried, dropped, carried, carried, undefined]})
@@ -140,8 +149,8 @@ test('the new plan carries over or drops unfinished audits, and the records of b
 test('carrying audits over after the new year’s plan is approved amends the plan, reuses a matching plan item, and can be revised', async (t) => {
   const office = await yearEnding(t)
   const {deps, chief, first, second, third, approve, unopened} = office
-  const next = await postAccepted(t, chief, '/audit/plans', {year: '2572'})
-  await postAccepted(t, chief, `${next}/items`, planItemInput(office, {what: 'ตรวจถนน', personDays: '7'}))
+  const next = await postAndAssertAccepted(t, chief, '/audit/plans', {year: '2572'})
+  await postAndAssertAccepted(t, chief, `${next}/items`, planItemInput(office, {what: 'ตรวจถนน', personDays: '7'}))
   t.regex(await textOf(chief, `${next}/proposal`), /3 เรื่องที่ยังไม่ได้พิจารณาว่าจะยกมาหรือยกเลิก/)
   await approve(next)
   deps.clock.today = () => '2028-10-05'
@@ -157,7 +166,7 @@ test('carrying audits over after the new year’s plan is approved amends the pl
   await submit(t, chief, carryOver, as('carried', third))
   t.is((await chief.client.post(third, {})).status, 409)
   await approve(next)
-  await postAccepted(t, chief, third)
+  await postAndAssertAccepted(t, chief, third)
   t.is((await chief.client.post(second, {})).status, 409)
 })
 
@@ -174,7 +183,7 @@ test('a plan cannot carry over or drop an audit that has been finished in the me
 const paperOf = async (who: Who, plan: string) => (await textOf(who, `${plan}/print`)).replace(/<[^>]+>|\p{Cf}/gu, '')
 
 const special = (t: ExecutionContext, {chief, agency: agencyId}: {chief: Staff; agency: string}) =>
-  postAccepted(t, chief, '/audit/engagements', {
+  postAndAssertAccepted(t, chief, '/audit/engagements', {
     title: 'เรื่องลับ',
     agencyId,
     kind: 'special',
@@ -200,7 +209,7 @@ for (const change of ['special cancelled', 'planned cancelled', 'reported', 'dro
     const {deps, chief, governor, first, second, roads, stores} = office
     const ordered = await special(t, office)
     const next = await submit(t, chief, carryOver, {...as('dropped', second), reason})
-    const request = await postAccepted(t, chief, `${next}/proposal`, proposal)
+    const request = await postAndAssertAccepted(t, chief, `${next}/proposal`, proposal)
     if (change === 'reported') await office.reportRoads()
     else if (change === 'dropped begun')
       await writeFixture(deps, (db) =>
@@ -227,7 +236,7 @@ test('an unplanned audit that is carried over and later cancelled cannot be open
   t.is((await chief.client.post(`/audit/engagements/planned/${idFromPath(ordered)}`, {})).status, 409)
   t.regex(await textOf(chief, next), /โปรดแก้ไขข้อเสนอของงานดังกล่าว/)
   for (const year of ['2571', '2572']) {
-    const {figures} = await readPageJson(chief, await postAccepted(t, chief, '/audit/annual-reports', {year}))
+    const {figures} = await readPageJson(chief, await postAndAssertAccepted(t, chief, '/audit/annual-reports', {year}))
     t.like(figures.audits.at(-1), {outcome: 'cancelled', fate: undefined})
   }
 })
@@ -260,17 +269,17 @@ test('a new plan’s approval request links to last year’s dropped audits, and
   const {chief, governor, first} = office
   const ordered = await special(t, office)
   const next = await submit(t, chief, carryOver, {...as('dropped', ordered), ...as('open', first), reason})
-  const request = await postAccepted(t, chief, `${next}/proposal`, proposal)
+  const request = await postAndAssertAccepted(t, chief, `${next}/proposal`, proposal)
   for (const page of [request, next]) t.true((await textOf(governor, page)).includes(`href="${ordered}"`))
   t.is((await governor.client.get(ordered)).status, 200)
   t.regex(await textOf(chief, '/new-year'), /มีงานที่ยังไม่ได้พิจารณา 1 เรื่อง/)
   await office.reportRoads()
-  await postAccepted(t, governor, `${request}/signature`, approveInput)
+  await postAndAssertAccepted(t, governor, `${request}/signature`, approveInput)
   t.regex(await paperOf(chief, next), /ยังไม่ได้ยกมาหรือยกเลิก.*ตรวจถนน/s)
   t.notRegex(await paperOf(chief, next), /เรื่องลับ/)
   const step = async () => (await readPageJson(chief, '/new-year')).groups[0].rows[4]
   t.like(await step(), {name: 'planPublication', state: 'open'})
-  await postAccepted(t, chief, (await step()).href, {publishedOn: '15/8/2571', publishedLetter: 'มห 1/1'})
+  await postAndAssertAccepted(t, chief, (await step()).href, {publishedOn: '15/8/2571', publishedLetter: 'มห 1/1'})
   t.is((await step()).state, 'done')
 })
 
@@ -281,7 +290,7 @@ test('a plan recorded from paper that drops an audit takes effect only after a s
   deps.clock.today = () => '2027-09-20'
   const {lineageId} = await deps.db.selectFrom('planItem').selectAll().executeTakeFirstOrThrow()
   const next = await submit(t, auditor, carryOver, {...as('dropped', lineageId), reason})
-  await postAccepted(t, auditor, `${next}/items`, {...planItem(office), what: 'ตรวจพัสดุ'})
+  await postAndAssertAccepted(t, auditor, `${next}/items`, {...buildTreasuryPlanItemInput(office), what: 'ตรวจพัสดุ'})
   const sent = await submitAcceptedWithScan(t, auditor, `${next}/from-paper`, {
     doneOn: '17/9/2570',
     signer: governor.name,
@@ -296,8 +305,8 @@ test('the printout of a plan that was approved on paper does not list last year�
   const {deps, auditor, governor} = office
   await createPlannedAudit(t, office)
   deps.clock.today = () => '2027-09-20'
-  const next = await postAccepted(t, auditor, '/audit/plans', {year: '2571'})
-  await postAccepted(t, auditor, `${next}/items`, planItem(office))
+  const next = await postAndAssertAccepted(t, auditor, '/audit/plans', {year: '2571'})
+  await postAndAssertAccepted(t, auditor, `${next}/items`, buildTreasuryPlanItemInput(office))
   t.regex(await paperOf(auditor, next), /ยังไม่ได้ยกมา/)
   await submitAcceptedWithScan(t, auditor, `${next}/from-paper`, {doneOn: '17/9/2570', signer: governor.name})
   t.notRegex(await paperOf(auditor, next), /ยังไม่ได้ยกมา/)
@@ -307,19 +316,25 @@ test('three forms produce a complete draft plan from the long-term plan, the ris
   const office = await yearEnding(t)
   const {chief, auditor, agency} = office
   await office.reportRoads()
-  const longTerm = await postAccepted(t, chief, '/audit/long-term-plans', {
+  const longTerm = await postAndAssertAccepted(t, chief, '/audit/long-term-plans', {
     fromYear: '2572',
     toYear: '2574',
     strategy: 'เสี่ยง',
   })
   for (const [what, years] of Object.entries({ตรวจรถ: '2572', ตรวจพัสดุ: '2572', ตรวจที่ดิน: '2573'}))
-    await postAccepted(t, chief, `${longTerm}/items`, {what, agencyId: agency, kind: 'financial', years, version: '0'})
+    await postAndAssertAccepted(t, chief, `${longTerm}/items`, {
+      what,
+      agencyId: agency,
+      kind: 'financial',
+      years,
+      version: '0',
+    })
   await office.approve(longTerm)
   await submit(t, auditor, draft, {scoresReason: 'ไม่เปลี่ยน'}, 403)
   await submit(t, chief, draft, {items: agency}, 422)
   const next = await submit(t, chief, draft, {scoresReason: 'ไม่เปลี่ยน'})
   await submit(t, chief, carryOver, {reason})
-  await postAccepted(t, chief, '/audit/risk/conclusion', {year: '2572', summary: 'ตามเดิม'})
+  await postAndAssertAccepted(t, chief, '/audit/risk/conclusion', {year: '2572', summary: 'ตามเดิม'})
   t.like(await office.progress(), {undecided: 0, isDrafted: true, isRiskConcluded: true})
   t.is((await readPageJson(chief, `${next}/proposal`)).against, null)
   await submit(t, auditor, draft)
@@ -335,7 +350,7 @@ test('three forms produce a complete draft plan from the long-term plan, the ris
 
 test('scheduled audit days that pass without work must be scheduled again, and the audit notice states only the new dates', async (t) => {
   const {deps, chief, engagement, what, head} = await setUpUnscheduledEngagement(t)
-  await postAccepted(t, chief, '/audit/schedule/slots', scheduleSlotInput(what, head))
+  await postAndAssertAccepted(t, chief, '/audit/schedule/slots', scheduleSlotInput(what, head))
   // Backdates `recordedAt`, which was set from the machine's real clock.
   await writeFixture(deps, (db) =>
     db.updateTable('engagementSlot').set({recordedAt: '2026-01-15T03:00:00.000Z'}).execute(),
@@ -362,11 +377,11 @@ test('a repeat audit reuses the previous scope and work programme, even under a 
   await submit(t, chief, (await readPageJson(chief, next)).items[1].edit, {what: 'ตรวจทางหลวง', kind: 'financial'})
   await office.approve(next)
   const [other = '', same = ''] = await office.unopened(2572)
-  t.notRegex(await textOf(chief, await postAccepted(t, chief, other)), /last-audit/)
-  const again = await postAccepted(t, chief, same)
+  t.notRegex(await textOf(chief, await postAndAssertAccepted(t, chief, other)), /last-audit/)
+  const again = await postAndAssertAccepted(t, chief, same)
   t.true((await textOf(chief, again)).includes(roads))
   for (const form of ['preparation', 'plan']) t.regex(await textOf(chief, `${again}/${form}`), /สัญญาทุกฉบับ/)
-  await postAccepted(t, chief, `${again}/programme/copy`)
+  await postAndAssertAccepted(t, chief, `${again}/programme/copy`)
 })
 
 test('a repeat audit shows the earlier open findings, and a new finding about the same agency can be marked as a repeat', async (t) => {
@@ -375,7 +390,7 @@ test('a repeat audit shows the earlier open findings, and a new finding about th
   await writeFixture(deps, (db) => db.updateTable('finding').set({state: 'issued', issuedOn: '2026-12-01'}).execute())
   await bring({state: 'follow-up', reportSubmittedOn: '2026-12-20'})
   const order = {title: 'ตรวจสอบการเบิกจ่าย', agencyId: agency, kind: 'special', specialReason: 'สั่ง', personDays: '5'}
-  const again = await postAccepted(t, chief, '/audit/engagements', order)
+  const again = await postAndAssertAccepted(t, chief, '/audit/engagements', order)
   t.true((await textOf(chief, again)).includes(earlier))
   const bringAgain = (state: 'fieldwork' | 'response') =>
     writeFixture(deps, (db) => db.updateTable('engagement').set({state}).where('id', '=', idFromPath(again)).execute())

@@ -1,7 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import {resultNeedsAction} from '#modules/compliance/result.ts'
 import {checkAndListRuleResults, setToday} from '../../../../duties/scenarios.ts'
-import {postAccepted, readPageJson} from '../../../../support/audit/audit-plans.ts'
+import {postAndAssertAccepted, readPageJson} from '../../../../support/audit/audit-plans.ts'
 import {setUpAuditUnitForYearlyDuties} from '../../../../support/audit/yearly-duties.ts'
 import {recordAndEnforceOrder} from '../../../../support/personnel/leaving.ts'
 import {insertTestOfficial} from '../../../../support/personnel/officials.ts'
@@ -18,7 +18,12 @@ async function dutyOffice(t: ExecutionContext) {
     results,
     states: async (id = auditorId) => (await results(id)).map(({state, countsOn}) => `${state} ${countsOn}`).sort(),
     record: (fromDay: string, toDay = '', id = auditorId) =>
-      postAccepted(t, chief, `/audit/auditors/${id}/duties`, {kind: 'procurement', what: 'เจ้าหน้าที่พัสดุ', fromDay, toDay}),
+      postAndAssertAccepted(t, chief, `/audit/auditors/${id}/duties`, {
+        kind: 'procurement',
+        what: 'เจ้าหน้าที่พัสดุ',
+        fromDay,
+        toDay,
+      }),
     async moveInMarch(officialId: string, toUnitId: string) {
       setToday(deps, '2027-03-01')
       const {client} = await staff('hr-head', 'ฝ่ายบุคคล')
@@ -35,7 +40,9 @@ test('an incompatible duty that is entered after it ended remains a past breach 
   const found = await results()
   t.false(found.some(resultNeedsAction))
   t.regex(found[0]?.label ?? '', /เจ้าหน้าที่พัสดุ ตั้งแต่ 15.*2569 ถึง 14.*2570/)
-  await postAccepted(t, chief, (await readPageJson(chief, auditorPage)).duties[0].mistake, {reason: 'บันทึกผิดคน'})
+  await postAndAssertAccepted(t, chief, (await readPageJson(chief, auditorPage)).duties[0].mistake, {
+    reason: 'บันทึกผิดคน',
+  })
   t.deepEqual(await states(), ['met null'])
 })
 

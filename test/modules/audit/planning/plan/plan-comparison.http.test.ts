@@ -2,7 +2,7 @@ import test, {type ExecutionContext} from 'ava'
 import {
   idFromPath,
   planItemInput,
-  postAccepted,
+  postAndAssertAccepted,
   readPageJson,
   setUpAuditPlanning,
 } from '../../../../support/audit/audit-plans.ts'
@@ -12,12 +12,12 @@ import {auditableInput} from '../../../../support/audit/auditables.ts'
 async function twoYears(t: ExecutionContext) {
   const office = await setUpAuditPlanning(t)
   const {auditor} = office
-  await postAccepted(t, auditor, '/audit/universe/copies/2572')
+  await postAndAssertAccepted(t, auditor, '/audit/universe/copies/2572')
   const {items} = await readPageJson(auditor, '/audit/universe?year=2572')
   const copies = new Map<string, string>(items.map(({name, id}: {name: string; id: string}) => [name, id]))
-  const next = await postAccepted(t, auditor, '/audit/plans', {year: '2572'})
+  const next = await postAndAssertAccepted(t, auditor, '/audit/plans', {year: '2572'})
   const add = (plan: string, more: Record<string, string>) =>
-    postAccepted(t, auditor, `${plan}/items`, planItemInput(office, more))
+    postAndAssertAccepted(t, auditor, `${plan}/items`, planItemInput(office, more))
   const lines = async () =>
     (await readPageJson(auditor, `${next}/comparison`)).items.map(
       ({what, was, badge}: {what: string; was: string | null; badge: {label: string}}) => [what, badge.label, was],
@@ -42,8 +42,8 @@ test('plan items without a copied auditable area are matched by name, and each o
   const {auditor, agency, plan, next, add, lines} = await twoYears(t)
   const cars = {kind: 'vehicles', name: 'รถราชการ', budgetSource: ''}
   const typed = {
-    last: await postAccepted(t, auditor, '/audit/universe', auditableInput(agency, cars)),
-    now: await postAccepted(t, auditor, '/audit/universe', auditableInput(agency, {...cars, year: '2572'})),
+    last: await postAndAssertAccepted(t, auditor, '/audit/universe', auditableInput(agency, cars)),
+    now: await postAndAssertAccepted(t, auditor, '/audit/universe', auditableInput(agency, {...cars, year: '2572'})),
   }
   await add(plan, {what: 'งานการเงิน'})
   await add(plan, {what: 'ตรวจการใช้รถ', auditableId: idFromPath(typed.last)})

@@ -4,7 +4,7 @@ import {submitWithScan} from '../../../../support/audit/audit-paper.ts'
 import {
   approveInput,
   planItemInput,
-  postAccepted,
+  postAndAssertAccepted,
   readPageJson,
   setUpAuditPlanning,
 } from '../../../../support/audit/audit-plans.ts'
@@ -14,7 +14,7 @@ import {loadModuleResponsibilities, setRetirementDate} from '../../../../support
 import {prefilledValues} from '../../../../support/personnel/official-form.ts'
 import {submitWithReason} from '../../../../support/retype.ts'
 import {setUpFourAccountOffice} from '../../../../support/services/four-accounts.ts'
-import {planItem, submitAcceptedWithScan} from '../../../../support/services/paper-acts.ts'
+import {buildTreasuryPlanItemInput, submitAcceptedWithScan} from '../../../../support/services/paper-acts.ts'
 
 const proposal = {route: 'governor', note: ''}
 const kin = {relation: 'spouse', name: 'นางคู่ สมรส'}
@@ -24,9 +24,12 @@ test('a plan item cannot be handed over to an auditor with an impairment, and a 
   const {deps, chief, auditor, plan, agency} = office
   const pass = async (from = chief, to = auditor) =>
     (await loadModuleResponsibilities(deps, 'audit', from)).passAll(chief, to)
-  await postAccepted(t, chief, `${plan}/items`, planItemInput(office))
+  await postAndAssertAccepted(t, chief, `${plan}/items`, planItemInput(office))
   await pass()
-  await postAccepted(t, auditor, `/audit/auditors/${auditor.caller.actor.officialId}/kin`, {...kin, agencyId: agency})
+  await postAndAssertAccepted(t, auditor, `/audit/auditors/${auditor.caller.actor.officialId}/kin`, {
+    ...kin,
+    agencyId: agency,
+  })
   t.regex((await chief.client.get(plan)).text, /มีเหตุบั่นทอน/)
   t.is(
     (await chief.client.post(`${plan}/items`, planItemInput(office, {what: 'ตรวจพัสดุ', confirmed: 'none'}))).status,
@@ -35,20 +38,23 @@ test('a plan item cannot be handed over to an auditor with an impairment, and a 
   t.regex((await chief.client.get(`${plan}/proposal`)).text, /มีเหตุบั่นทอน/)
   await pass(auditor, chief)
   await t.throwsAsync(pass())
-  await postAccepted(t, chief, `${plan}/proposal`, proposal)
+  await postAndAssertAccepted(t, chief, `${plan}/proposal`, proposal)
 })
 
 test('carried-over and suggested plan items are not assigned to an auditor with an impairment', async (t) => {
   const office = await setUpAuditPlanning(t)
   const {deps, chief, auditor, governor, plan, agency} = office
-  await postAccepted(t, chief, `${plan}/items`, planItemInput(office))
-  await postAccepted(
+  await postAndAssertAccepted(t, chief, `${plan}/items`, planItemInput(office))
+  await postAndAssertAccepted(
     t,
     governor,
-    `${await postAccepted(t, chief, `${plan}/proposal`, proposal)}/signature`,
+    `${await postAndAssertAccepted(t, chief, `${plan}/proposal`, proposal)}/signature`,
     approveInput,
   )
-  await postAccepted(t, auditor, `/audit/auditors/${auditor.caller.actor.officialId}/kin`, {...kin, agencyId: agency})
+  await postAndAssertAccepted(t, auditor, `/audit/auditors/${auditor.caller.actor.officialId}/kin`, {
+    ...kin,
+    agencyId: agency,
+  })
   deps.clock.today = () => '2028-08-15'
   const {lineageId} = await deps.db.selectFrom('planItem').selectAll().executeTakeFirstOrThrow()
   t.is(await submitWithReason(chief.client, '/audit/plans/carry-over?year=2572', {[`months-${lineageId}`]: '11'}), 303)
@@ -71,9 +77,14 @@ for (const forms of [
     const office = await setUpAuditPlanning(t)
     const {deps, chief, auditor, governor, plan} = office
     const approve = async (path: string) =>
-      postAccepted(t, governor, `${await postAccepted(t, chief, `${path}/proposal`, proposal)}/signature`, approveInput)
+      postAndAssertAccepted(
+        t,
+        governor,
+        `${await postAndAssertAccepted(t, chief, `${path}/proposal`, proposal)}/signature`,
+        approveInput,
+      )
     for (const what of ['ตรวจถนน', 'ตรวจพัสดุ', 'ตรวจเงินยืม'])
-      await postAccepted(t, chief, `${plan}/items`, planItemInput(office, {what}))
+      await postAndAssertAccepted(t, chief, `${plan}/items`, planItemInput(office, {what}))
     await approve(plan)
     deps.clock.today = () => '2028-08-15'
     await setRetirementDate(deps, auditor, '2028-11-01')
@@ -83,7 +94,7 @@ for (const forms of [
       const ticks = shown.list.flatMap(({name, kind, options}: FormModel['list'][number]) =>
         kind === 'checkboxes' ? [[name, options.filter(({selected}) => selected).map(({value}) => value)]] : [],
       )
-      await postAccepted(t, chief, path, {
+      await postAndAssertAccepted(t, chief, path, {
         ...prefilledValues(shown),
         ...Object.fromEntries(ticks),
         reason: 'ผู้ตรวจสอบไม่พอ',
@@ -101,7 +112,7 @@ for (const forms of [
     )
     await approve(`/audit/plans/${id}`)
     const schedule = '/audit/schedule/proposal?year=2572'
-    await postAccepted(t, chief, schedule, acceptScheduleInput(await readPageJson(chief, schedule)))
+    await postAndAssertAccepted(t, chief, schedule, acceptScheduleInput(await readPageJson(chief, schedule)))
     t.deepEqual((await readPageJson(chief, '/audit/schedule?year=2572')).unplaced, [])
   })
 
@@ -109,7 +120,7 @@ for (const way of ['proposal', 'from-paper', 'typed'])
   test(`a draft plan excludes the days of an auditor who leaves before its year, or warns if the number of auditors was entered by hand: ${way}`, async (t) => {
     const office = await setUpAuditPlanning(t)
     const {deps, chief, auditor, governor, plan} = office
-    await postAccepted(
+    await postAndAssertAccepted(
       t,
       chief,
       `${plan}/items`,
@@ -120,7 +131,7 @@ for (const way of ['proposal', 'from-paper', 'typed'])
     await setRetirementDate(deps, auditor, '2027-10-01')
     t.is((await readPageJson(chief, plan)).capacity.max, max / 2)
     const paper = {confirmed: 'none', doneOn: deps.clock.today(), signer: governor.caller.actor.name}
-    if (way === 'proposal') await postAccepted(t, chief, `${plan}/proposal`, proposal)
+    if (way === 'proposal') await postAndAssertAccepted(t, chief, `${plan}/proposal`, proposal)
     if (way === 'from-paper') await submitAcceptedWithScan(t, chief, `${plan}/from-paper`, paper)
     if (way === 'typed') {
       t.is(await submitWithReason(chief.client, `${plan}/foundation`, {auditors: '2'}), 303)
@@ -133,9 +144,9 @@ for (const way of ['proposal', 'from-paper', 'typed'])
 test('the new-year checklist shows a risk assessment that was done on paper as incomplete until its scores are entered', async (t) => {
   const office = await setUpFourAccountOffice(t)
   const {auditor, governor, treasury} = office
-  await postAccepted(t, auditor, '/audit/universe', auditableInput(treasury, {year: '2570'}))
-  const plan = await postAccepted(t, auditor, '/audit/plans', {year: '2570'})
-  await postAccepted(t, auditor, `${plan}/items`, planItem(office))
+  await postAndAssertAccepted(t, auditor, '/audit/universe', auditableInput(treasury, {year: '2570'}))
+  const plan = await postAndAssertAccepted(t, auditor, '/audit/plans', {year: '2570'})
+  await postAndAssertAccepted(t, auditor, `${plan}/items`, buildTreasuryPlanItemInput(office))
   await submitAcceptedWithScan(t, auditor, `${plan}/from-paper`, {
     doneOn: '20/9/2569',
     riskAssessedOn: '20/8/2569',

@@ -1,13 +1,13 @@
 import test, {type ExecutionContext} from 'ava'
 import {planApproval} from '#modules/audit/planning/plan/annual-audit-plan.paper.ts'
 import {runComplianceCheck} from '#modules/compliance'
-import {auditOffice} from '../../../../support/audit/audit-office.ts'
+import {setUpAuditOffice} from '../../../../support/audit/audit-office.ts'
 import {
   approveInput,
   extractFormErrors,
   idFromPath,
   planItemInput,
-  postAccepted,
+  postAndAssertAccepted,
   readPageJson,
   setUpAuditPlanning,
 } from '../../../../support/audit/audit-plans.ts'
@@ -20,11 +20,11 @@ const conclusion = {year: '2572', summary: 'ภาพรวม'}
 async function nextYear(t: ExecutionContext) {
   const office = await setUpAuditPlanning(t)
   const {chief, agency} = office
-  await postAccepted(t, chief, '/audit/universe/copies/2572')
+  await postAndAssertAccepted(t, chief, '/audit/universe/copies/2572')
   const [well, road] = (await readPageJson(chief, '/audit/universe?year=2572')).items.map(
     ({href}: {href: string}) => href,
   )
-  const fresh = await postAccepted(
+  const fresh = await postAndAssertAccepted(
     t,
     chief,
     '/audit/universe',
@@ -40,7 +40,7 @@ async function nextYear(t: ExecutionContext) {
 
 test('a risk assessment can be finalised only when every auditable area is scored or has its last score carried forward', async (t) => {
   const {chief, auditor, road, well, fresh, carry} = await nextYear(t)
-  await postAccepted(t, auditor, `${road}/risk`, riskScoreInput('1'))
+  await postAndAssertAccepted(t, auditor, `${road}/risk`, riskScoreInput('1'))
   const early = await chief.client.post(`${risk}/conclusion`, conclusion)
   t.is(early.status, 409)
   t.regex(early.text, /ยังไม่มีคะแนน 2 จาก 3 เรื่อง/)
@@ -55,30 +55,30 @@ test('a risk assessment can be finalised only when every auditable area is score
   for (const field of ['things-0', 'reason']) t.regex(wrong.text, new RegExp(`href="#f-${field}"`))
   t.regex(extractFormErrors((await chief.client.post(`${risk}/carry`, carry([well, fresh]))).text), /ไม่มีคะแนนครั้งก่อน/)
   t.regex(extractFormErrors((await chief.client.post(`${risk}/carry`, carry([road]))).text), /มีคะแนนแล้ว/)
-  await postAccepted(t, chief, `${risk}/carry`, carry([well]))
+  await postAndAssertAccepted(t, chief, `${risk}/carry`, carry([well]))
   t.is((await readPageJson(chief, well)).risk.label, '3.00 สูง')
   for (const page of [well, `${risk}/print?year=2572`]) t.regex((await chief.client.get(page)).text, /ไม่มีอะไรเปลี่ยน/)
   t.is((await chief.client.post(`${risk}/conclusion`, conclusion)).status, 409)
-  await postAccepted(t, chief, `${fresh}/risk`, riskScoreInput('2'))
-  await postAccepted(t, chief, `${risk}/conclusion`, conclusion)
+  await postAndAssertAccepted(t, chief, `${fresh}/risk`, riskScoreInput('2'))
+  await postAndAssertAccepted(t, chief, `${risk}/conclusion`, conclusion)
 })
 
 test('a new score replaces a carried-forward score, and copying the audit universe carries no score forward', async (t) => {
   const {chief, road, well, carry} = await nextYear(t)
-  await postAccepted(t, chief, `${risk}/carry`, carry([road, well]))
-  await postAccepted(t, chief, `${road}/risk`, riskScoreInput('1'))
+  await postAndAssertAccepted(t, chief, `${risk}/carry`, carry([road, well]))
+  await postAndAssertAccepted(t, chief, `${road}/risk`, riskScoreInput('1'))
   t.like(await readPageJson(chief, road), {risk: {label: '1.00 ต่ำ'}, carried: null})
-  await postAccepted(t, chief, '/audit/universe/copies/2573')
+  await postAndAssertAccepted(t, chief, '/audit/universe/copies/2573')
   const [{href}] = (await readPageJson(chief, '/audit/universe?year=2573')).items
   t.like(await readPageJson(chief, href), {risk: null, carried: null})
-  await postAccepted(t, chief, `${risk}/carry`, {...carry([href]), year: '2573'})
+  await postAndAssertAccepted(t, chief, `${risk}/carry`, {...carry([href]), year: '2573'})
   t.regex((await readPageJson(chief, href)).carried.words, /2571/, 'from the year in which it was given')
 })
 
 test('a score on a different scale cannot be carried forward, and a year without auditable areas cannot be finalised', async (t) => {
   const {chief, road, carry} = await nextYear(t)
   const weights = {strategy: '0.20', operations: '0.20', finance: '0.20', compliance: '0.20', knowledge: '0.20'}
-  await postAccepted(t, chief, `${risk}/basis`, {
+  await postAndAssertAccepted(t, chief, `${risk}/basis`, {
     ...weights,
     fromYear: '2572',
     scale: '5',
@@ -92,8 +92,8 @@ test('a score on a different scale cannot be carried forward, and a year without
 type Line = {outcome: string; said: string; rule: {title: string}}
 
 test('the rule that a plan must cover high risks is breached if the risk assessment was finalised with only one of thirteen areas scored', async (t) => {
-  const {deps, unit, chief, id} = await auditOffice(t)
-  const plan = await postAccepted(t, chief, '/audit/plans', {year: '2571'})
+  const {deps, unit, chief, id} = await setUpAuditOffice(t)
+  const plan = await postAndAssertAccepted(t, chief, '/audit/plans', {year: '2571'})
   const line = async (): Promise<Line> => {
     await runComplianceCheck(deps, {full: true})
     const [{model}] = (await readPageJson(chief, plan)).panels
@@ -106,7 +106,12 @@ test('the rule that a plan must cover high risks is breached if the risk assessm
   t.is((await line()).outcome, 'breached')
   t.regex((await line()).said, /12 เรื่อง/)
   const auditors = (await readPageJson(chief, '/audit/auditors')).items.map((each: {id: string}) => each.id)
-  await postAccepted(t, chief, `${plan}/items`, planItemInput({agency: id('สำนักงานคลังจังหวัดมุกดาหาร'), auditors}))
+  await postAndAssertAccepted(
+    t,
+    chief,
+    `${plan}/items`,
+    planItemInput({agency: id('สำนักงานคลังจังหวัดมุกดาหาร'), auditors}),
+  )
   for (const page of [plan, `${plan}/print`, `${risk}?year=2571`, `${risk}/print?year=2571`, '/audit?year=2571'])
     t.regex((await chief.client.get(page)).text, /ยังไม่มีคะแนน 12 จาก 13 เรื่อง/, page)
 })
@@ -114,29 +119,29 @@ test('the rule that a plan must cover high risks is breached if the risk assessm
 test('the governor can sign a plan that discloses areas without a risk score, and also a plan submitted before that disclosure was introduced', async (t) => {
   const office = await setUpAuditPlanning(t)
   const {deps, chief, governor, plan, propose} = office
-  await postAccepted(t, chief, `${plan}/items`, planItemInput(office))
+  await postAndAssertAccepted(t, chief, `${plan}/items`, planItemInput(office))
   const silent = await propose()
   // Simulates a request from an earlier release, which did not mention unscored areas.
   await deps.db.updateTable('riskAssessment').set({things: 3}).execute()
-  await postAccepted(t, governor, `${silent}/signature`, approveInput)
-  await postAccepted(t, chief, `${plan}/editions`, {reason: 'เลื่อนเดือน'})
+  await postAndAssertAccepted(t, governor, `${silent}/signature`, approveInput)
+  await postAndAssertAccepted(t, chief, `${plan}/editions`, {reason: 'เลื่อนเดือน'})
   const telling = await propose()
   t.regex((await governor.client.get(telling)).text, /การประเมินยังไม่ครบ/)
-  await postAccepted(t, governor, `${telling}/signature`, approveInput)
+  await postAndAssertAccepted(t, governor, `${telling}/signature`, approveInput)
 })
 
 test('a plan’s memorandum says that it is based on a risk assessment only if the assessment was finalised', async (t) => {
   const office = await setUpAuditPlanning(t)
   const {deps, chief, governor, plan, propose} = office
-  await postAccepted(t, chief, `${plan}/items`, planItemInput(office))
+  await postAndAssertAccepted(t, chief, `${plan}/items`, planItemInput(office))
   const assessed = await propose()
   t.regex((await governor.client.get(assessed)).text, /จากการประเมินความเสี่ยงของหน่วยรับตรวจ/)
-  await postAccepted(t, governor, `${assessed}/signature`, approveInput)
+  await postAndAssertAccepted(t, governor, `${assessed}/signature`, approveInput)
   await deps.db.updateTable('riskAssessment').set({completedOn: null}).execute()
-  await postAccepted(t, chief, `${plan}/editions`, {reason: 'เลื่อนเดือน'})
+  await postAndAssertAccepted(t, chief, `${plan}/editions`, {reason: 'เลื่อนเดือน'})
   const unassessed = await propose()
   t.notRegex((await governor.client.get(unassessed)).text, /จากการประเมินความเสี่ยงของหน่วยรับตรวจ/)
-  await postAccepted(t, governor, `${unassessed}/signature`, approveInput)
+  await postAndAssertAccepted(t, governor, `${unassessed}/signature`, approveInput)
   // An earlier release did not store whether the assessment was finalised, and its requests must keep their original
   // wording.
   const earlier = await planApproval.draw(deps.db, idFromPath(plan), {})

@@ -4,11 +4,11 @@ import {findings} from '#modules/audit/follow-up/finding/finding.store.ts'
 import {riskFactorKeys} from '#modules/audit/planning/plan/planning-basis.ts'
 import type {FindingTable} from '#modules/audit/tables.ts'
 import {verifyTrail} from '#services/seals'
-import {auditOffice, type Staff} from '../../../../support/audit/audit-office.ts'
+import {type Staff, setUpAuditOffice} from '../../../../support/audit/audit-office.ts'
 import {
   extractFormErrors,
   idFromPath,
-  postAccepted,
+  postAndAssertAccepted,
   readPageJson,
   setUpAuditPlanning,
 } from '../../../../support/audit/audit-plans.ts'
@@ -37,7 +37,7 @@ const textOf = ({lines}: Row, kind: string) =>
     .join(' ')
 
 async function universe(t: ExecutionContext, count = 3) {
-  const office = await auditOffice(t)
+  const office = await setUpAuditOffice(t)
   const ids = await insertManyAuditables(office.deps, office.unit, count, (at) => ({name: `เรื่องที่ ${1000 + at}`}))
   const [a = '', b = '', c = ''] = ids
   const stored = () => office.deps.db.selectFrom('auditable').select(['risk', 'assessors']).orderBy('name').execute()
@@ -46,12 +46,12 @@ async function universe(t: ExecutionContext, count = 3) {
 
 test('the scoring grid saves many auditable areas at once, and shows each auditor a colleague’s scores with the differences marked', async (t) => {
   const {chief, auditor, governor, a, b, c, stored} = await universe(t)
-  await postAccepted(t, auditor, page, {
+  await postAndAssertAccepted(t, auditor, page, {
     ...row(a, '๓2321', {reason: '<b>วงเงินสูง</b>'}),
     ...row(b, '11111'),
     ...row(c, ''),
   })
-  await postAccepted(t, chief, page, {...row(a, '32121'), ...row(b, '11111')})
+  await postAndAssertAccepted(t, chief, page, {...row(a, '32121'), ...row(b, '11111')})
   t.deepEqual(await stored(), [
     {risk: 200, assessors: 2},
     {risk: 100, assessors: 2},
@@ -93,29 +93,29 @@ test('when two auditors save the scoring grid at once, both sets of scores are s
   const {chief, auditor, ids, stored} = await universe(t, 6)
   const all = (digits: string, of: string[]) => Object.assign({}, ...of.map((id) => row(id, digits)))
   await Promise.all([
-    postAccepted(t, chief, page, all('33333', ids)),
-    ...ids.toReversed().map((id) => postAccepted(t, auditor, page, row(id, '11111'))),
+    postAndAssertAccepted(t, chief, page, all('33333', ids)),
+    ...ids.toReversed().map((id) => postAndAssertAccepted(t, auditor, page, row(id, '11111'))),
   ])
   t.deepEqual(await stored(), Array(6).fill({risk: 200, assessors: 2}))
 })
 
 test('saving the scoring grid from an outdated tab keeps newer scores in unedited rows, and reports a conflict for rows edited in both tabs', async (t) => {
   const {chief, a, b, stored} = await universe(t)
-  await postAccepted(
+  await postAndAssertAccepted(
     t,
     chief,
     `/audit/universe/${a}/risk`,
     riskScoreInput('1', {reason: 'บรรทัดแรก\r\nบรรทัดสอง', evidence: 'รายงาน'}),
   )
   const old = {was: (await rowOf(chief, a)).own.was.value, reason: 'บรรทัดแรก\r\nบรรทัดสอง'}
-  await postAccepted(t, chief, page, row(a, '22222', old))
-  await postAccepted(t, chief, page, {...row(a, '11111', old), ...row(b, '33333')})
+  await postAndAssertAccepted(t, chief, page, row(a, '22222', old))
+  await postAndAssertAccepted(t, chief, page, {...row(a, '11111', old), ...row(b, '33333')})
   t.like(await stored(), [{risk: 200}, {risk: 300}])
   t.like((await readPageJson(chief, `/audit/universe/${a}`)).opinions, [{evidence: 'รายงาน'}])
   const second = await chief.client.post(page, row(a, '33333', old))
   t.regex(extractFormErrors(second.text), /2 2 2 2 2/)
   const [, was = ''] = /\.was" value="([^"]+)"/.exec(second.text) ?? []
-  await postAccepted(t, chief, page, row(a, '33333', {...old, was}))
+  await postAndAssertAccepted(t, chief, page, row(a, '33333', {...old, was}))
   t.like(await stored(), [{risk: 300}])
 })
 
@@ -144,7 +144,7 @@ test('300 auditable areas appear once each across three grid pages, with as many
     const {items, action, last} = await readPageJson(chief, next)
     seen.push(...items.map(({id}: Row) => id))
     const filled = Object.assign({}, ...items.map(({id}: Row) => row(id, '12321')), last && {after: last})
-    const onward = await postAccepted(t, chief, action, filled)
+    const onward = await postAndAssertAccepted(t, chief, action, filled)
     next = last && onward
   }
   t.is(new Set(seen).size, 300)
@@ -153,16 +153,16 @@ test('300 auditable areas appear once each across three grid pages, with as many
 
 test('the grid shows last year’s scores, and external findings raise the suggested scores', async (t) => {
   const {deps, chief, agency, road, id} = await setUpAuditPlanning(t)
-  await postAccepted(t, chief, '/audit/universe/copies/2572')
+  await postAndAssertAccepted(t, chief, '/audit/universe/copies/2572')
   const elsewhere = auditableInput(id('สำนักงานที่ดินจังหวัดมุกดาหาร'), {year: '2572', lastAuditedOn: '1/1/2570'})
-  const land = idFromPath(await postAccepted(t, chief, '/audit/universe', elsewhere))
+  const land = idFromPath(await postAndAssertAccepted(t, chief, '/audit/universe', elsewhere))
   const [well = '', copy = ''] = (await readPageJson(chief, `/audit/universe?year=2572&agency=${agency}`)).items.map(
     (it: Row) => it.id,
   )
   const suggested = async (of: string) => textOf(await rowOf(chief, of, 2572), 'suggested')
   t.is(textOf(await rowOf(chief, copy, 2572), 'last'), '3 3 3 3 3')
   t.deepEqual([await suggested(copy), await suggested(land)], ['3 3 1 3 3', '– 2 1 1 –'])
-  const found = await postAccepted(t, chief, '/audit/findings/others', {
+  const found = await postAndAssertAccepted(t, chief, '/audit/findings/others', {
     ...{source: 'state-audit-office', sourceLetter: 'ตผ 1', issuedOn: '4/1/2570', dueOn: '4/3/2570', severity: 'สูง'},
     ...{title: 'ถนนบางกว่าแบบ', conditionFound: 'บางกว่าแบบ', recommendation: 'เรียกเงินคืน'},
     ...{agencyId: agency, auditableId: idFromPath(road), damage: '250,000', toReturn: '200,000'},
@@ -182,7 +182,7 @@ test('the grid shows last year’s scores, and external findings raise the sugge
 
 test('a risk assessment that is scored but not finalised passes audit trail verification', async (t) => {
   const {deps, auditor, a} = await universe(t)
-  await postAccepted(t, auditor, page, row(a, '32321'))
+  await postAndAssertAccepted(t, auditor, page, row(a, '32321'))
   const {problems} = await verifyTrail(deps, {modules: deps.modules})
   t.false(problems.some(({record}) => record === 'RiskAssessment'))
 })

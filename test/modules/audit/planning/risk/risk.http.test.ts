@@ -1,15 +1,15 @@
 import test, {type ExecutionContext} from 'ava'
-import {auditOffice} from '../../../../support/audit/audit-office.ts'
-import {extractFormErrors, postAccepted, readPageJson} from '../../../../support/audit/audit-plans.ts'
+import {setUpAuditOffice} from '../../../../support/audit/audit-office.ts'
+import {extractFormErrors, postAndAssertAccepted, readPageJson} from '../../../../support/audit/audit-plans.ts'
 import {auditableInput, insertManyAuditables, riskScoreInput} from '../../../../support/audit/auditables.ts'
 
 const risk = '/audit/risk'
 const year = '2571'
 
 async function scored(t: ExecutionContext) {
-  const office = await auditOffice(t)
+  const office = await setUpAuditOffice(t)
   const {auditor, id} = office
-  const road = await postAccepted(t, auditor, '/audit/universe', auditableInput(id('สำนักงานคลังจังหวัดมุกดาหาร')))
+  const road = await postAndAssertAccepted(t, auditor, '/audit/universe', auditableInput(id('สำนักงานคลังจังหวัดมุกดาหาร')))
   return {...office, road}
 }
 
@@ -17,9 +17,14 @@ type Row = {name: string; rank: number; risk: {label: string}; assessors: number
 
 test('each auditor has one set of scores per auditable area, and scoring again replaces it', async (t) => {
   const {chief, auditor, road} = await scored(t)
-  await postAccepted(t, auditor, `${road}/risk`, riskScoreInput('1', {reason: 'ความเห็นแรก'}))
-  await postAccepted(t, auditor, `${road}/risk`, riskScoreInput('3', {reason: 'ความเห็นที่สอง', evidence: 'รายงาน สตง.'}))
-  await postAccepted(t, chief, `${road}/risk`, riskScoreInput('2'))
+  await postAndAssertAccepted(t, auditor, `${road}/risk`, riskScoreInput('1', {reason: 'ความเห็นแรก'}))
+  await postAndAssertAccepted(
+    t,
+    auditor,
+    `${road}/risk`,
+    riskScoreInput('3', {reason: 'ความเห็นที่สอง', evidence: 'รายงาน สตง.'}),
+  )
+  await postAndAssertAccepted(t, chief, `${road}/risk`, riskScoreInput('2'))
   const page = await readPageJson(chief, road)
   t.deepEqual(
     page.assessors.map(({risk: of}: {risk: string}) => of),
@@ -42,17 +47,17 @@ test('each auditor has one set of scores per auditable area, and scoring again r
 test('a finalised risk assessment cannot be scored until it is reopened, and both actions are recorded', async (t) => {
   const {chief, auditor, governor, road} = await scored(t)
   const conclusion = {year, summary: 'หนึ่งเรื่อง'}
-  await postAccepted(t, auditor, `${road}/risk`, riskScoreInput('3'))
+  await postAndAssertAccepted(t, auditor, `${road}/risk`, riskScoreInput('3'))
   t.is((await auditor.client.post(`${risk}/conclusion`, conclusion)).status, 403, 'the head concludes')
-  await postAccepted(t, chief, `${risk}/conclusion`, conclusion)
+  await postAndAssertAccepted(t, chief, `${risk}/conclusion`, conclusion)
   t.is((await chief.client.post(`${risk}/conclusion`, conclusion)).status, 409)
   t.is((await readPageJson(auditor, road)).score, null)
   const late = await auditor.client.post(`${road}/risk`, riskScoreInput('1', {reason: 'มาช้าไป'}))
   t.is(late.status, 409)
   t.regex(late.text, /มาช้าไป/)
   t.regex((await governor.client.get(`${risk}?year=${year}`)).text, /สรุปผลเมื่อ 15 มกราคม พ\.ศ\. 2570 โดย หัวหน้าตรวจสอบ/)
-  await postAccepted(t, chief, `${risk}/reopening/${year}`)
-  await postAccepted(t, auditor, `${road}/risk`, riskScoreInput('1'))
+  await postAndAssertAccepted(t, chief, `${risk}/reopening/${year}`)
+  await postAndAssertAccepted(t, auditor, `${road}/risk`, riskScoreInput('1'))
   const trail = (await chief.client.get('/trail')).text
   t.regex(trail, /การประเมินความเสี่ยง พ\.ศ\. 2571/)
 })
@@ -94,20 +99,20 @@ const basis = (fromYear: string, more: Record<string, string | string[]> = {}) =
 test('planning criteria for a later year apply to scores, risk levels and remit only from that year on', async (t) => {
   const {chief, auditor, id, road} = await scored(t)
   const agency = id('สำนักงานคลังจังหวัดมุกดาหาร')
-  const later = await postAccepted(t, auditor, '/audit/universe', auditableInput(agency, {year: '2573'}))
-  const latest = await postAccepted(t, auditor, '/audit/universe', auditableInput(agency, {year: '2575'}))
+  const later = await postAndAssertAccepted(t, auditor, '/audit/universe', auditableInput(agency, {year: '2573'}))
+  const latest = await postAndAssertAccepted(t, auditor, '/audit/universe', auditableInput(agency, {year: '2575'}))
   const listed = async () => {
     const {items} = await readPageJson(chief, '/audit/universe?year=2573')
     return items.map(({outside}: {outside: string | null}) => outside !== null)
   }
   t.deepEqual(await listed(), [false])
-  await postAccepted(t, chief, `${risk}/basis`, basis('2575', {sources: ['province']}))
-  await postAccepted(t, chief, `${risk}/basis`, basis('2573'))
+  await postAndAssertAccepted(t, chief, `${risk}/basis`, basis('2575', {sources: ['province']}))
+  await postAndAssertAccepted(t, chief, `${risk}/basis`, basis('2573'))
   t.deepEqual(await listed(), [true], 'a list that was open before shows what was settled since')
   t.regex((await chief.client.get(later)).text, /นอกอำนาจหน้าที่ของหน่วยนี้/)
   t.regex((await chief.client.get(latest)).text, /อยู่ในอำนาจหน้าที่ของหน่วยนี้/, 'a later year keeps its own')
   t.regex((await chief.client.get(road)).text, /อยู่ในอำนาจหน้าที่ของหน่วยนี้/, 'an earlier year too')
-  await postAccepted(t, auditor, `${later}/risk`, riskScoreInput('5'))
+  await postAndAssertAccepted(t, auditor, `${later}/risk`, riskScoreInput('5'))
   t.is((await readPageJson(chief, later)).risk.label, '5.00 สูง')
   t.is((await auditor.client.post(`${road}/risk`, riskScoreInput('5'))).status, 422)
   const used = await chief.client.post(`${risk}/basis`, basis('2573', {scale: '3', highFrom: '2.30'}))

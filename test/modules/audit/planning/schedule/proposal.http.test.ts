@@ -1,6 +1,6 @@
 import test from 'ava'
 import type {Deps} from '#core'
-import {extractFormErrors, postAccepted, readPageJson} from '../../../../support/audit/audit-plans.ts'
+import {extractFormErrors, postAndAssertAccepted, readPageJson} from '../../../../support/audit/audit-plans.ts'
 import {
   acceptScheduleInput,
   auditorRelativeInput,
@@ -39,7 +39,7 @@ test('viewing a proposed schedule stores nothing, and accepting it saves the tic
   }
   for (const items of [[], ['item.none']]) t.is((await chief.client.post(page.action, {...form, items})).status, 422)
   t.deepEqual(await stored(deps), [])
-  t.is(await postAccepted(t, chief, page.action, {...form, items: form.items.slice(1)}), schedule2571Path)
+  t.is(await postAndAssertAccepted(t, chief, page.action, {...form, items: form.items.slice(1)}), schedule2571Path)
   t.deepEqual(await stored(deps), listed([...page.items[1].additions, ...page.items[2].additions]))
   t.deepEqual(acceptScheduleInput(await readPageJson(chief, scheduleProposal2571Path)).items, form.items.slice(0, 1))
   t.false((await readPageJson(auditor, schedule2571Path)).timeline.isMovable)
@@ -48,7 +48,7 @@ test('viewing a proposed schedule stores nothing, and accepting it saves the tic
 test('an outdated schedule proposal is rejected, and the current proposal is shown instead', async (t) => {
   const {deps, chief, head} = await setUpUnscheduledEngagement(t)
   const form = acceptScheduleInput(await readPageJson(chief, scheduleProposal2571Path))
-  await postAccepted(t, chief, leaves, ill(head, '1/11/2570', '2/11/2570'))
+  await postAndAssertAccepted(t, chief, leaves, ill(head, '1/11/2570', '2/11/2570'))
   const refused = await chief.client.post(scheduleProposal2571Path, form)
   t.is(refused.status, 409)
   t.true(refused.text.includes(acceptScheduleInput(await readPageJson(chief, scheduleProposal2571Path)).fingerprint))
@@ -58,11 +58,16 @@ test('an outdated schedule proposal is rejected, and the current proposal is sho
 test('the proposal excludes auditors with a relative or a declared interest at the agency, even before the engagement exists', async (t) => {
   const {chief, auditor, agency} = await setUpUnscheduledAuditPlan(t, {items: 1, auditors: 2})
   const other = auditor.caller.actor.officialId
-  await postAccepted(t, chief, `/audit/auditors/${chief.caller.actor.officialId}/kin`, auditorRelativeInput(agency))
+  await postAndAssertAccepted(
+    t,
+    chief,
+    `/audit/auditors/${chief.caller.actor.officialId}/kin`,
+    auditorRelativeInput(agency),
+  )
   const [item] = (await readPageJson(chief, scheduleProposal2571Path)).items
   t.deepEqual(peopleOf(item), [other ?? ''])
   t.regex(item.reasons.join(), /ไม่จัดงานนี้ให้ นายหนึ่ง ใจดี: มีเหตุส่วนบุคคล/)
-  await postAccepted(t, auditor, `/integrity/interests/officials/${other}/new`, {
+  await postAndAssertAccepted(t, auditor, `/integrity/interests/officials/${other}/new`, {
     party: 'ร้านใจดี',
     nature: 'contract',
     heldBy: 'spouse',
@@ -89,7 +94,7 @@ test('the proposal schedules an audit after its auditor’s cooling-off period e
     .execute()
   const page = await readPageJson(chief, scheduleProposal2571Path)
   t.like(page.items[0].additions, [{fromDay: '2027-11-16'}, {fromDay: '2027-11-16'}])
-  await postAccepted(t, chief, page.action, acceptScheduleInput(page))
+  await postAndAssertAccepted(t, chief, page.action, acceptScheduleInput(page))
 })
 
 test('nobody is proposed both to advise an agency and to audit it', async (t) => {
@@ -99,21 +104,21 @@ test('nobody is proposed both to advise an agency and to audit it', async (t) =>
   }))
   const page = await readPageJson(chief, scheduleProposal2571Path)
   t.false(peopleOf(page.items[1]).some((id) => peopleOf(page.items[0]).includes(id)))
-  await postAccepted(t, chief, page.action, acceptScheduleInput(page))
+  await postAndAssertAccepted(t, chief, page.action, acceptScheduleInput(page))
 })
 
 test('rescheduling an audit after sick leave keeps the days already worked and replaces the missed days, even if the leave is entered afterwards', async (t) => {
   const {deps, chief, head, other, place} = await setUpUnscheduledEngagement(t)
   for (const id of [head, other]) await place(id, november)
   deps.clock.today = () => '2027-11-10'
-  await postAccepted(t, chief, leaves, ill(other, '9/11/2570', '12/11/2570'))
+  await postAndAssertAccepted(t, chief, leaves, ill(other, '9/11/2570', '12/11/2570'))
   t.deepEqual((await readPageJson(chief, scheduleProposal2571Path)).items, [], 'nothing moves unasked')
   const page = await readPageJson(chief, (await readPageJson(chief, schedule2571Path)).mend.href)
   t.deepEqual(
     acceptScheduleInput(await readPageJson(chief, `${scheduleProposal2571Path}&from=1/10/2570`)),
     acceptScheduleInput(page),
   )
-  await postAccepted(t, chief, page.action, acceptScheduleInput(page))
+  await postAndAssertAccepted(t, chief, page.action, acceptScheduleInput(page))
   t.deepEqual(
     await stored(deps),
     [`2027-11-01 2027-11-09 6 ${other}`, `2027-11-01 2027-11-23 17 ${head}`, `2027-11-15 2027-11-23 7 ${other}`].sort(),
@@ -127,12 +132,12 @@ for (const cause of ['is barred', 'has left'])
     for (const id of [head, other]) await place(id, november)
     deps.clock.today = () => '2027-11-10'
     if (cause === 'is barred')
-      await postAccepted(t, auditor, `/audit/auditors/${other}/kin`, auditorRelativeInput(agency))
+      await postAndAssertAccepted(t, auditor, `/audit/auditors/${other}/kin`, auditorRelativeInput(agency))
     else await deps.db.updateTable('official').set({unitId: agency}).where('id', '=', other).execute()
     const page = await readPageJson(chief, `${scheduleProposal2571Path}&from=10/11/2570`)
     const longer = {...november, officialId: other, toDay: '22/11/2570', version: '1'}
     t.is((await chief.client.post(`/audit/schedule/slots/${page.items[0].cuts[0].id}`, longer)).status, 422)
-    await postAccepted(t, chief, page.action, acceptScheduleInput(page))
+    await postAndAssertAccepted(t, chief, page.action, acceptScheduleInput(page))
     t.deepEqual(await stored(deps), [`2027-11-01 2027-11-09 7 ${other}`, `2027-11-01 2027-12-01 23 ${head}`])
   })
 
@@ -146,7 +151,7 @@ test('a proposed schedule moves planned audits to make room for a specially orde
   t.regex(page.items[1].reasons[0], /เลื่อนเพื่อจัดเวลาให้งานตามคำสั่ง “ตรวจสอบกรณีร้องเรียน”/)
   const alone = await chief.client.post(page.action, {...acceptScheduleInput(page), items: ordered})
   t.regex(extractFormErrors(alone.text), /โปรดเลือกทั้งสองงาน/)
-  await postAccepted(t, chief, page.action, acceptScheduleInput(page))
+  await postAndAssertAccepted(t, chief, page.action, acceptScheduleInput(page))
   t.like(await readPageJson(chief, schedule2571Path), {unplaced: {length: 0}, mend: null})
 })
 
@@ -165,8 +170,8 @@ test('the proposal explains why an audit cannot be scheduled, and reports an inv
 
 test('a team is scheduled in one form, on the first days when all are free', async (t) => {
   const {deps, chief, head, other, what} = await setUpUnscheduledEngagement(t)
-  await postAccepted(t, chief, leaves, ill(head, '2/11/2570', '2/11/2570'))
-  await postAccepted(t, chief, leaves, ill(other, '8/11/2570', '9/11/2570'))
+  await postAndAssertAccepted(t, chief, leaves, ill(head, '2/11/2570', '2/11/2570'))
+  await postAndAssertAccepted(t, chief, leaves, ill(other, '8/11/2570', '9/11/2570'))
   const find = (query: string) => readPageJson(chief, `/audit/schedule/slots/new?find=yes&what=${what}&${query}`)
   t.like((await find('personDays=9')).form.fields, {fromDay: {value: '10/11/2570'}, toDay: {value: '16/11/2570'}})
   t.is((await find(`personDays=9&officialId=${head}`)).form.fields.fromDay.value, '3/11/2570')

@@ -1,6 +1,11 @@
 import test, {type ExecutionContext} from 'ava'
 import {fetchPageText} from '../../../../support/answers.ts'
-import {extractFormErrors, idFromPath, postAccepted, readPageJson} from '../../../../support/audit/audit-plans.ts'
+import {
+  extractFormErrors,
+  idFromPath,
+  postAndAssertAccepted,
+  readPageJson,
+} from '../../../../support/audit/audit-plans.ts'
 import {submitLinkedForm} from '../../../../support/audit/engagement-walk.ts'
 import {editWordingAndAssertAccess} from '../../../../support/audit/rewording.ts'
 import {
@@ -43,7 +48,11 @@ test('once the auditee has been notified, moving one auditor’s dates moves the
   await move(november(1, 5))
   t.deepEqual(await days(), ['01-05:5', '03-05:3'], 'not before the notice')
   await notify()
-  await postAccepted(t, chief, '/audit/schedule/leaves', {officialId: other, kind: 'vacation', ...november(11, 11)})
+  await postAndAssertAccepted(t, chief, '/audit/schedule/leaves', {
+    officialId: other,
+    kind: 'vacation',
+    ...november(11, 11),
+  })
   const {text} = await move(november(8, 12))
   t.regex(extractFormErrors(text), /^ผู้ตรวจสอบไม่อยู่ปฏิบัติงานตั้งแต่/)
   t.regex(text, /มีคำเตือนสำหรับช่วงเวลานี้ โปรดเปลี่ยนวันที่/)
@@ -57,8 +66,12 @@ test('once the auditee has been notified, moving one auditor’s dates moves the
 
 test('if moving an auditor’s dates causes a conflict, the form asks for a reason first, and prefills an earlier reason only for the same kind of conflict', async (t) => {
   const {chief, head, place, slots, special} = await desk(t)
-  await postAccepted(t, chief, '/audit/schedule/leaves', {officialId: head, kind: 'vacation', ...november(11, 11)})
-  await postAccepted(
+  await postAndAssertAccepted(t, chief, '/audit/schedule/leaves', {
+    officialId: head,
+    kind: 'vacation',
+    ...november(11, 11),
+  })
+  await postAndAssertAccepted(
     t,
     chief,
     '/audit/schedule/slots',
@@ -82,7 +95,7 @@ test('the letter about new audit dates is archived with the chief auditor’s ed
   await move(november(8, 12))
   const from = `${engagement}/notice/new-days`
   const assertIssued = await editWordingAndAssertAccess(t, chief, auditor, {from, print: `${from}/print`})
-  await postAccepted(t, chief, from, {onDay: '15/1/2570', letter: 'มห 1/2'})
+  await postAndAssertAccepted(t, chief, from, {onDay: '15/1/2570', letter: 'มห 1/2'})
   await assertIssued()
 })
 
@@ -110,7 +123,7 @@ test('rescheduling an announced audit prompts for a letter with the new dates un
   t.regex(await fetchPageText(chief, `${engagement}/notice/print`), /วันที่ 1 พฤศจิกายน พ\.ศ\. 2570 ถึงวันที่ 5/)
   t.regex((await chief.client.get(`${engagement}/notice/print`)).text, /new-days\/print/)
   const entry = await deps.db.selectFrom('distribution').select('id').where('letter', '=', 'มห 1/2').executeTakeFirst()
-  await postAccepted(t, chief, `${engagement}/distribution/notice/${entry?.id}/mistake`, {reason: 'ยังไม่ได้ส่ง'})
+  await postAndAssertAccepted(t, chief, `${engagement}/distribution/notice/${entry?.id}/mistake`, {reason: 'ยังไม่ได้ส่ง'})
   t.deepEqual([await isOffered(), await record(), await isOffered()], [true, 303, false])
   t.is((await move(november(1, 5))).location, form, 'going back is news too')
 })
@@ -134,7 +147,7 @@ test('a scheduled period that loses a working day to a new holiday shows a warni
   const isFlagged = async () => (await fetchPageText(chief, schedule2571Path)).includes('วันทำการลดลง 1 วัน')
   t.false(await isFlagged())
   const holiday = {day: '1/11/2570', name: 'วันหยุดพิเศษ', reason: 'มติคณะรัฐมนตรี'}
-  await postAccepted(t, await staff('hr-head', 'ฝ่ายบุคคล'), '/settings/holidays', holiday)
+  await postAndAssertAccepted(t, await staff('hr-head', 'ฝ่ายบุคคล'), '/settings/holidays', holiday)
   t.true(await isFlagged())
   await move(november(1, 5, 3))
   t.false(await isFlagged())
@@ -149,7 +162,7 @@ test('a specially ordered audit’s deadline appears on the Today page and limit
     specialReason: 'ผู้ว่าราชการจังหวัดสั่ง',
     personDays: '60',
   }
-  const path = await postAccepted(t, chief, '/audit/engagements', {...order, specialDueOn: '20/1/2570'})
+  const path = await postAndAssertAccepted(t, chief, '/audit/engagements', {...order, specialDueOn: '20/1/2570'})
   t.regex(await fetchPageText(chief, path), /กำหนดรายงานผลตามคำสั่ง\s*20 มกราคม/)
   t.regex(await fetchPageText(chief, '/'), /รายงานผลการตรวจสอบตามคำสั่ง/)
   t.notRegex(await fetchPageText(chief, '/'), /ตรวจกรณีร้องเรียน.*ตรวจกรณีร้องเรียน/s, 'she does not lead it')
@@ -161,7 +174,7 @@ test('a specially ordered audit’s deadline appears on the Today page and limit
   t.regex(extractFormErrors((await place('21/1/2570')).text), /ภายใน 20 ม\.ค\. 2570/)
   t.is((await place('20/1/2570')).status, 303)
   const proposal = await readPageJson(chief, scheduleProposal2571Path.replace('2571', '2570'))
-  if (proposal.items.length > 0) await postAccepted(t, chief, proposal.action, acceptScheduleInput(proposal))
+  if (proposal.items.length > 0) await postAndAssertAccepted(t, chief, proposal.action, acceptScheduleInput(proposal))
   t.true((await slots()).every(({toDay}) => toDay <= '2027-01-20'))
   await submitLinkedForm(t, chief, `${path}/correction`, {...order, specialDueOn: '26/2/2570', reason: 'ขยายเวลา'})
   t.regex(await fetchPageText(governor, '/alerts'), /กำหนดเดิม 20 ม\.ค\. 2570/)

@@ -1,5 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
-import {idFromPath, postAccepted, readPageJson} from '../../../../support/audit/audit-plans.ts'
+import {idFromPath, postAndAssertAccepted, readPageJson} from '../../../../support/audit/audit-plans.ts'
 import {submitLinkedForm} from '../../../../support/audit/engagement-walk.ts'
 import {
   auditorRelativeInput,
@@ -62,7 +62,11 @@ test('the confirmation after undoing a schedule change mentions the audit team o
 
 test('undoing a schedule change separates the periods that it merged, and restores the reason given for overriding a warning', async (t) => {
   const {chief, what, head, place, moveFirst, save, undo, days, slots} = await chart(t)
-  await postAccepted(t, chief, '/audit/schedule/leaves', {officialId: head, kind: 'training', ...november(2, 2)})
+  await postAndAssertAccepted(t, chief, '/audit/schedule/leaves', {
+    officialId: head,
+    kind: 'training',
+    ...november(2, 2),
+  })
   await place(head, {...november(1, 5), accept: 'leave', reason: 'อบรมครึ่งวัน'})
   await place(head, november(15, 19))
   const moved = await moveFirst(november(8, 12))
@@ -88,7 +92,7 @@ test('undo is rejected for an ordinary auditor, for invalid input, and if the sl
   t.is(await undo({...sent, changes: [...sent.changes, ...sent.changes]}), 409)
   t.is(await undo(sent), 303)
   const again = await moveFirst({...november(1, 5), officialId: head})
-  await postAccepted(t, auditor, `/audit/auditors/${other}/kin`, auditorRelativeInput(agency))
+  await postAndAssertAccepted(t, auditor, `/audit/auditors/${other}/kin`, auditorRelativeInput(agency))
   t.is(await undo(again.undo), 422)
   t.like(await slots(), [{officialId: head}])
 })
@@ -112,7 +116,7 @@ test('only the head of the unit gets the chart’s editor, and only in the view 
 test('the schedule’s Excel export lists slots by month, unscheduled days, and absences without their type', async (t) => {
   const {chief, auditor, head, other, place} = await setUpUnscheduledEngagement(t)
   await place(head, {fromDay: '29/11/2570', toDay: '3/12/2570', personDays: '5'})
-  await postAccepted(t, chief, '/audit/schedule/leaves', {
+  await postAndAssertAccepted(t, chief, '/audit/schedule/leaves', {
     officialId: other,
     kind: 'training',
     note: 'ลับ',

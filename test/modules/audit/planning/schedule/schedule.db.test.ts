@@ -17,11 +17,11 @@ import {
   intersectSpans,
   personDaysByMonth,
 } from '#modules/audit/planning/schedule/working-time.ts'
-import {addDays, daysBetween, shippedCalendar} from '#thai'
+import {addDays, buildDefaultHolidayCalendar, daysBetween} from '#thai'
 import {setUpUnscheduledEngagement} from '../../../../support/audit/schedule.ts'
 import {quick} from '../../../../support/marks.ts'
 
-const calendar = shippedCalendar()
+const calendar = buildDefaultHolidayCalendar()
 const start = '2027-10-01'
 const day = fc.integer({min: 0, max: 360}).map((count) => addDays(start, count))
 const slot = fc.record({

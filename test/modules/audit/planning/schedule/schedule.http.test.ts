@@ -1,6 +1,11 @@
 import test from 'ava'
-import {auditOffice} from '../../../../support/audit/audit-office.ts'
-import {extractFormErrors, planItemInput, postAccepted, readPageJson} from '../../../../support/audit/audit-plans.ts'
+import {setUpAuditOffice} from '../../../../support/audit/audit-office.ts'
+import {
+  extractFormErrors,
+  planItemInput,
+  postAndAssertAccepted,
+  readPageJson,
+} from '../../../../support/audit/audit-plans.ts'
 import {
   readScheduleSlots,
   schedule2571Path,
@@ -37,15 +42,20 @@ test('scheduling an audit shows its person-days in the auditor’s months, and m
 
 test('scheduling a plan item opens its engagement', async (t) => {
   const {chief, head, plan, agency, auditors, governor} = await setUpUnscheduledEngagement(t)
-  await postAccepted(t, chief, `${plan}/editions`, {reason: 'เพิ่มงาน'})
-  await postAccepted(
+  await postAndAssertAccepted(t, chief, `${plan}/editions`, {reason: 'เพิ่มงาน'})
+  await postAndAssertAccepted(
     t,
     chief,
     `${plan}/items`,
     planItemInput({agency, auditors}, {what: 'ตรวจสอบยานพาหนะ', months: ['1']}),
   )
-  const paper = await postAccepted(t, chief, `${plan}/proposal`, {route: 'governor', note: ''})
-  await postAccepted(t, governor, `${paper}/signature`, {outcome: 'approve', words: '', returnTo: '', version: '1'})
+  const paper = await postAndAssertAccepted(t, chief, `${plan}/proposal`, {route: 'governor', note: ''})
+  await postAndAssertAccepted(t, governor, `${paper}/signature`, {
+    outcome: 'approve',
+    words: '',
+    returnTo: '',
+    version: '1',
+  })
   const {unplaced} = await readPageJson(chief, schedule2571Path)
   const {place} = unplaced.find(({title}: {title: string}) => title === 'ตรวจสอบยานพาหนะ')
   const {form} = await readPageJson(chief, place)
@@ -54,7 +64,7 @@ test('scheduling a plan item opens its engagement', async (t) => {
   const what = form.fields.what.value
   t.regex(what, /^item\./)
   const days = {fromDay: '3/1/2571', toDay: '31/1/2571'}
-  await postAccepted(t, chief, '/audit/schedule/slots', scheduleSlotInput(what, head, days))
+  await postAndAssertAccepted(t, chief, '/audit/schedule/slots', scheduleSlotInput(what, head, days))
   t.is((await readScheduleSlots(chief)).length, 1)
   t.is(
     (await chief.client.post('/audit/schedule/slots', scheduleSlotInput(what, head, days))).status,
@@ -104,7 +114,7 @@ test('an auditor who worked at the agency cannot be scheduled until the one-year
 test('leave, another engagement, excess days and unplanned months each cause a warning, which can be overridden with a reason', async (t) => {
   const {chief, auditor, head, place, special, what} = await setUpUnscheduledEngagement(t)
   const leave = {officialId: head, kind: 'vacation', fromDay: '8/11/2570', toDay: '9/11/2570', note: ''}
-  await postAccepted(t, chief, '/audit/schedule/leaves', leave)
+  await postAndAssertAccepted(t, chief, '/audit/schedule/leaves', leave)
   const both = await special('ตรวจสอบกรณีร้องเรียน')
   await place(head, {fromDay: '22/11/2570', personDays: '5'})
   const days = {fromDay: '1/11/2570', toDay: '30/11/2570', personDays: '30'}
@@ -138,7 +148,7 @@ test('a slot can be moved, reassigned, split and removed, and a stale edit gets 
   const path = `/audit/schedule/slots/${slot?.id}`
   const typed = {officialId: other, fromDay: '1/12/2570', toDay: '30/12/2570', personDays: '15', reason: ''}
   t.is((await auditor.client.post(path, {...typed, version: '1'})).status, 403)
-  await postAccepted(t, chief, path, {...typed, version: '1'})
+  await postAndAssertAccepted(t, chief, path, {...typed, version: '1'})
   const [moved] = await readScheduleSlots(chief)
   t.is(moved?.row.id, other)
   const late = await chief.client.post(path, {...typed, personDays: '12', version: '1'})
@@ -147,9 +157,9 @@ test('a slot can be moved, reassigned, split and removed, and a stale edit gets 
   t.regex(late.text, /value="12"/)
   const wrong = await chief.client.post(`${path}/split`, {onDay: '1/12/2570', version: '2'})
   t.regex(extractFormErrors(wrong.text), /โปรดระบุวันที่ซึ่งอยู่หลังวันที่ 1 ธ\.ค\. 2570/)
-  await postAccepted(t, chief, `${path}/split`, {onDay: '16/12/2570', version: '2'})
+  await postAndAssertAccepted(t, chief, `${path}/split`, {onDay: '16/12/2570', version: '2'})
   t.deepEqual((await readScheduleSlots(chief)).map(({days}) => days).sort(), ['7 คนวัน', '8 คนวัน'])
-  await postAccepted(t, chief, `${path}/removal`, {version: '3'})
+  await postAndAssertAccepted(t, chief, `${path}/removal`, {version: '3'})
   t.is((await readScheduleSlots(chief)).length, 1)
   t.is((await chief.client.get(path)).status, 404)
 })
@@ -167,15 +177,15 @@ test('auditors record their own leave and the chief auditor anyone’s; leave ca
   const list = '/audit/schedule/leaves'
   t.is((await auditor.client.post(list, leave(head))).status, 403)
   t.is((await governor.client.post(list, leave(head))).status, 403)
-  t.is(await postAccepted(t, auditor, list, leave(other)), schedule2571Path)
-  await postAccepted(t, chief, list, leave(head, {kind: 'training'}))
+  t.is(await postAndAssertAccepted(t, auditor, list, leave(other)), schedule2571Path)
+  await postAndAssertAccepted(t, chief, list, leave(head, {kind: 'training'}))
   const twice = await auditor.client.post(list, leave(other, {fromDay: '5/11/2570', toDay: '6/11/2570'}))
   t.regex(extractFormErrors(twice.text), /มีบันทึกอยู่แล้วว่าผู้ตรวจสอบคนนี้ไม่อยู่/)
   const page = await readPageJson(auditor, schedule2571Path)
   const [mine] = page.leaves.filter(({edit}: {edit: string | null}) => edit !== null)
   t.is(page.leaves.length, 2)
   t.is((await chief.client.get(mine.edit)).status, 200)
-  await postAccepted(t, auditor, mine.edit.replace('/edit', ''), {
+  await postAndAssertAccepted(t, auditor, mine.edit.replace('/edit', ''), {
     kind: 'sick',
     fromDay: '1/11/2570',
     toDay: '3/11/2570',
@@ -183,7 +193,7 @@ test('auditors record their own leave and the chief auditor anyone’s; leave ca
     version: '1',
   })
   t.is((await auditor.client.post(mine.removal.action, {version: '1'})).status, 409)
-  await postAccepted(t, auditor, mine.removal.action, {version: '2'})
+  await postAndAssertAccepted(t, auditor, mine.removal.action, {version: '2'})
   t.is((await readPageJson(auditor, schedule2571Path)).leaves.length, 1)
   const own = page.items.find(({id}: {id: string}) => id === other).months[1]
   t.deepEqual([own.working, own.away, own.left], [22, 5, 17])
@@ -267,7 +277,7 @@ test('the number of queries for a year’s schedule does not grow with the numbe
   for (const name of ['ก', 'ข', 'ค']) {
     const what = await special(`ตรวจสอบ${name}`)
     for (const who of [head, other])
-      await postAccepted(t, chief, '/audit/schedule/slots', scheduleSlotInput(what, who, more))
+      await postAndAssertAccepted(t, chief, '/audit/schedule/slots', scheduleSlotInput(what, who, more))
   }
   queries.reset()
   await chief.client.get(schedule2571Path)
@@ -276,6 +286,6 @@ test('the number of queries for a year’s schedule does not grow with the numbe
 })
 
 test('a year without audits is shown as empty, not as fully scheduled', async (t) => {
-  const {chief} = await auditOffice(t)
+  const {chief} = await setUpAuditOffice(t)
   t.regex((await chief.client.get('/audit/schedule')).text, /ปีนี้ยังไม่มีงานให้จัดเวลา/)
 })

@@ -1,6 +1,6 @@
 import test from 'ava'
 import {verifyTrail} from '#services/seals'
-import {postAccepted, setUpAuditPlanning} from '../../../../support/audit/audit-plans.ts'
+import {postAndAssertAccepted, setUpAuditPlanning} from '../../../../support/audit/audit-plans.ts'
 
 test('trail verification reports no missing events for a copied audit universe that has no scores yet', async (t) => {
   const {deps, chief} = await setUpAuditPlanning(t, {today: '2028-08-15'})
@@ -8,6 +8,6 @@ test('trail verification reports no missing events for a copied audit universe t
   // The fixture inserts people and units without audit trail events, so verification already reports problems. The test
   // asserts that copying adds no new problems.
   const before = await problems()
-  await postAccepted(t, chief, '/audit/universe/copies/2572')
+  await postAndAssertAccepted(t, chief, '/audit/universe/copies/2572')
   t.deepEqual(await problems(), before)
 })

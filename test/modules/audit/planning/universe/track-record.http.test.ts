@@ -3,7 +3,7 @@ import {transact} from '#core'
 import {engagements} from '#modules/audit/fieldwork/engagement/engagement.store.ts'
 import {findings} from '#modules/audit/follow-up/finding/finding.store.ts'
 import type {EngagementTable, FindingState} from '#modules/audit/tables.ts'
-import {idFromPath, postAccepted, readPageJson} from '../../../../support/audit/audit-plans.ts'
+import {idFromPath, postAndAssertAccepted, readPageJson} from '../../../../support/audit/audit-plans.ts'
 import {auditableInput} from '../../../../support/audit/auditables.ts'
 import {setUpOpenedEngagement} from '../../../../support/audit/engagements.ts'
 import {setUpAuditInFieldwork} from '../../../../support/audit/findings.ts'
@@ -65,31 +65,31 @@ test('an auditable area’s last audit date is the end date of its engagement’
 
 test('an auditable area keeps its audit history, including history entered by hand, when it is copied to a later year, renamed or re-entered', async (t) => {
   const {bring, found, listed, said, chief, agency} = await underWay(t)
-  await postAccepted(t, chief, `${list}/copies/2572`)
+  await postAndAssertAccepted(t, chief, `${list}/copies/2572`)
   await bring(ended)
   await found('issued', 'responded', 'in-progress', 'draft', 'closed', 'withdrawn')
   const {href} = await listed(2572)
   t.deepEqual(await said(href), ['18 ธันวาคม พ.ศ. 2569', '3'])
   const renamed = {name: 'ถนนสายใหม่', lastAuditedOn: '1/3/2565', openFindings: '2'}
-  await postAccepted(t, chief, href, {...auditableInput(agency, renamed), version: '1'})
+  await postAndAssertAccepted(t, chief, href, {...auditableInput(agency, renamed), version: '1'})
   t.deepEqual(await said(href), ['18 ธันวาคม พ.ศ. 2569', '5'])
   t.is((await readPageJson(chief, `${href}/edit`)).form.fields.openFindings.value, '2', 'the form keeps what was typed')
-  await postAccepted(t, chief, `${list}/copies/2573`)
-  await postAccepted(t, chief, `${href}/removal`)
+  await postAndAssertAccepted(t, chief, `${list}/copies/2573`)
+  await postAndAssertAccepted(t, chief, `${href}/removal`)
   t.deepEqual(await said((await listed(2573, 'ถนนสายใหม่')).href), ['18 ธันวาคม พ.ศ. 2569', '5'])
-  const anew = await postAccepted(
+  const anew = await postAndAssertAccepted(
     t,
     chief,
     list,
     auditableInput(agency, {year: '2574', name: 'ถนน สายใหม่', lastAuditedOn: '5/1/2570'}),
   )
   t.deepEqual(await said(anew), ['5 มกราคม พ.ศ. 2570', '3'])
-  const plan = await postAccepted(t, chief, '/audit/long-term-plans', {
+  const plan = await postAndAssertAccepted(t, chief, '/audit/long-term-plans', {
     fromYear: '2572',
     toYear: '2575',
     strategy: 'ครบ',
   })
-  await postAccepted(t, chief, `${plan}/items`, {
+  await postAndAssertAccepted(t, chief, `${plan}/items`, {
     what: 'ถนนสายใหม่',
     agencyId: agency,
     kind: 'compliance',
@@ -102,13 +102,13 @@ test('the export includes the audit history, and importing it into another year 
   const {bring, found, listed, said, chief, agency} = await underWay(t)
   await bring(ended)
   await found('issued', 'issued')
-  await postAccepted(t, chief, list, auditableInput(agency, {year: '2572', openFindings: '1'}))
+  await postAndAssertAccepted(t, chief, list, auditableInput(agency, {year: '2572', openFindings: '1'}))
   const {client, cookie} = chief
   const bytes = Buffer.from(
     await (await fetch(`${client.url}${list}/export.xlsx?year=2572`, {headers: {cookie}})).arrayBuffer(),
   )
   const {location} = await client.upload(`${list}/import`, {year: '2573'}, {field: 'file', name: 'ขอบเขต.xlsx', bytes})
-  await postAccepted(t, chief, `${location}/application`)
+  await postAndAssertAccepted(t, chief, `${location}/application`)
   const {href} = await listed(2573)
   t.deepEqual(await said(href), ['18 ธันวาคม พ.ศ. 2569', '3'])
   t.like((await readPageJson(chief, `${href}/edit`)).form.fields, {
@@ -119,21 +119,21 @@ test('the export includes the audit history, and importing it into another year 
 
 test('an unplanned engagement is part of an auditable area’s audit history only while it is linked to that area', async (t) => {
   const {chief, auditor, governor, agency, engagementId, id} = await setUpAuditInFieldwork(t, ended)
-  const path = await postAccepted(t, chief, list, auditableInput(agency))
-  const other = await postAccepted(t, chief, list, auditableInput(id('สำนักงานที่ดินจังหวัดมุกดาหาร')))
+  const path = await postAndAssertAccepted(t, chief, list, auditableInput(agency))
+  const other = await postAndAssertAccepted(t, chief, list, auditableInput(id('สำนักงานที่ดินจังหวัดมุกดาหาร')))
   const last = async () => (await readPageJson(chief, `${list}?year=2571&agency=${agency}`)).items[0].lastAuditedOn
   t.is(await last(), null)
   t.is((await readPageJson(auditor, `${path}/audits`)).form.fields.engagements.options[0].value, engagementId)
   t.is((await governor.client.post(`${path}/audits`, {engagements: engagementId})).status, 403)
   t.is((await auditor.client.post(`${other}/audits`, {engagements: engagementId})).status, 422, 'of another agency')
-  await postAccepted(t, auditor, `${path}/audits`, {engagements: engagementId})
+  await postAndAssertAccepted(t, auditor, `${path}/audits`, {engagements: engagementId})
   t.is(await last(), '2026-12-18')
   t.is((await chief.client.post(`${path}/removal`, {})).status, 409)
-  await postAccepted(t, chief, `${list}/copies/2572`)
+  await postAndAssertAccepted(t, chief, `${list}/copies/2572`)
   const [{href}] = (await readPageJson(chief, `${list}?year=2572&agency=${agency}`)).items
-  await postAccepted(t, chief, `${href}/audits`, {})
+  await postAndAssertAccepted(t, chief, `${href}/audits`, {})
   t.is(await last(), '2026-12-18', 'a form that did not show the tie leaves it')
-  await postAccepted(t, chief, `${href}/audits`, {was: engagementId})
+  await postAndAssertAccepted(t, chief, `${href}/audits`, {was: engagementId})
   t.is(await last(), null)
   t.regex((await chief.client.get(href)).text, /ตรวจสอบการเบิกจ่าย/, 'its history names the engagement')
 })

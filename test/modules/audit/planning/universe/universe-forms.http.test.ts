@@ -3,8 +3,8 @@ import type {Writer} from '#core'
 import {newId} from '#lib'
 import {readTable} from '#lib/tables'
 import {buildUniverseTableForm} from '#modules/audit/planning/universe/universe-reading.ts'
-import {buildUnitVocabularies, loadUnitDirectoryOnDate, toImportUnits} from '#modules/personnel'
-import {auditOffice} from '../../../../support/audit/audit-office.ts'
+import {buildUnitColumnAllowedValues, loadUnitDirectoryOnDate, toImportUnits} from '#modules/personnel'
+import {setUpAuditOffice} from '../../../../support/audit/audit-office.ts'
 import {readPageJson} from '../../../../support/audit/audit-plans.ts'
 import {onceOf} from '../../../../support/database.ts'
 import {answerImportQuestions, layoutCombinations} from '../../../../support/formats/table-answers.ts'
@@ -23,7 +23,7 @@ const health = 'สำนักงานสาธารณสุขจังห�
 const csv = (...lines: string[]) => Buffer.from(lines.join('\n'))
 
 async function desk(t: ExecutionContext) {
-  const office = await auditOffice(t)
+  const office = await setUpAuditOffice(t)
   const send = async (bytes: Uint8Array, {client} = office.auditor) =>
     (await client.upload('/audit/universe/import', {year: '2571'}, {field: 'file', name: 'ก.xlsx', bytes})).location ??
     ''
@@ -78,7 +78,7 @@ once('the example file yields the same items in every layout and combination of 
     {row: 2, sheet: 'ชุด 2'},
   )
   const form = buildUniverseTableForm(
-    buildUnitVocabularies(toImportUnits((await loadUnitDirectoryOnDate(deps.db)).values(), () => true)).unit,
+    buildUnitColumnAllowedValues(toImportUnits((await loadUnitDirectoryOnDate(deps.db)).values(), () => true)).unit,
   )
   const values = (forms: Layout[]) =>
     readTable(applyTableLayouts(clean, forms), form, {today: '2026-12-01'}).rows.map((row) => row.values)

@@ -3,8 +3,8 @@ import {newId} from '#lib'
 import {type ExportCellValue, writeWorkbook} from '#lib/sheets'
 import {universeColumns} from '#modules/audit/planning/universe/universe-columns.ts'
 import {buildRawWorkbook} from '../../../../lib/sheets/parse/raw-workbook.ts'
-import {auditOffice, type Staff} from '../../../../support/audit/audit-office.ts'
-import {extractFormErrors, postAccepted, readPageJson} from '../../../../support/audit/audit-plans.ts'
+import {type Staff, setUpAuditOffice} from '../../../../support/audit/audit-office.ts'
+import {extractFormErrors, postAndAssertAccepted, readPageJson} from '../../../../support/audit/audit-plans.ts'
 import {auditableInput, insertManyAuditables} from '../../../../support/audit/auditables.ts'
 import {uploadAsApiClient} from '../../../../support/formats/table-answers.ts'
 
@@ -48,8 +48,8 @@ const outcomes = (items: Shown[]) =>
   [...items].sort((a, b) => a.row - b.row).map(({badge, problems}) => [badge.label, ...problems])
 
 test('the preview marks each row as new, existing, or rejected with all its errors, and adds nothing', async (t) => {
-  const {auditor, id} = await auditOffice(t)
-  await postAccepted(t, auditor, list, auditableInput(id(treasury), {name: 'โครงการ ถนน'}))
+  const {auditor, id} = await setUpAuditOffice(t)
+  await postAndAssertAccepted(t, auditor, list, auditableInput(id(treasury), {name: 'โครงการ ถนน'}))
   const bad = {kind: 'ปราสาท', budgetSource: 'ธนาคาร', budget: 'มาก', lastAuditedOn: '31/2/2568', openFindings: 'สอง'}
   const {items, total, apply} = await preview(
     t,
@@ -78,11 +78,12 @@ test('the preview marks each row as new, existing, or rejected with all its erro
 })
 
 test('applying an import adds each new row once and skips the rejected rows', async (t) => {
-  const {auditor, governor} = await auditOffice(t)
+  const {auditor, governor} = await setUpAuditOffice(t)
   const {address} = await preview(t, auditor, await fileOf([row('หนึ่ง'), row('สอง', {kind: 'ปราสาท'}), row('สาม')]))
   t.is((await governor.client.post(`${address}/application`)).status, 403, 'the governor reads, and drafts nothing')
   const submission = newId()
-  for (let twice = 0; twice < 2; twice += 1) await postAccepted(t, auditor, `${address}/application`, {submission})
+  for (let twice = 0; twice < 2; twice += 1)
+    await postAndAssertAccepted(t, auditor, `${address}/application`, {submission})
   const {items} = await readPageJson(auditor, `${list}?year=2571`)
   t.deepEqual(items.map(({name}: {name: string}) => name).sort(), ['สาม', 'หนึ่ง'].sort())
   t.is((await auditor.client.post(`${address}/application`)).status, 409)
@@ -93,20 +94,20 @@ test('applying an import adds each new row once and skips the rejected rows', as
 })
 
 test('an import that is discarded leaves nothing behind', async (t) => {
-  const {auditor, staff} = await auditOffice(t)
+  const {auditor, staff} = await setUpAuditOffice(t)
   const {address} = await preview(t, auditor, await fileOf([row('หนึ่ง')]))
   const outsider = await staff('hr-head', 'ฝ่ายบุคคล')
   for (const path of [address, `${list}/import`, `${list}/import/example.xlsx`])
     t.true([403, 404].includes((await outsider.client.get(path)).status), path)
   t.true([403, 404].includes((await upload(outsider, await fileOf([row('หนึ่ง')]))).status))
   t.is((await outsider.client.post(`${address}/removal`)).status, 404)
-  await postAccepted(t, auditor, `${address}/removal`)
+  await postAndAssertAccepted(t, auditor, `${address}/removal`)
   t.is((await auditor.client.get(address)).status, 404)
   t.is((await readPageJson(auditor, `${list}?year=2571`)).total, 0)
 })
 
 test('an unreadable or empty file, or one that lacks a column, is rejected with an error at the file field', async (t) => {
-  const {auditor} = await auditOffice(t)
+  const {auditor} = await setUpAuditOffice(t)
   const lacking = writeWorkbook({sheet: 'x', headings: ['หน่วยรับตรวจ', 'งบประมาณ'], rows: [['ก', 1]]})
   const refused = await uploadAsApiClient(auditor, `${list}/import`, {year: '2571'}, await lacking)
   t.is(refused.status, 422)
@@ -128,7 +129,7 @@ test('an unreadable or empty file, or one that lacks a column, is rejected with 
 })
 
 test('the import accepts title rows above the headings, alternative headings and CSV files', async (t) => {
-  const {auditor} = await auditOffice(t)
+  const {auditor} = await setUpAuditOffice(t)
   const titled = await writeWorkbook({
     sheet: 'x',
     headings: ['ขอบเขตงานตรวจสอบทั้งหมด'],
@@ -140,7 +141,7 @@ test('the import accepts title rows above the headings, alternative headings and
 })
 
 test('an uncalculated formula and an error cell are reported as row errors', async (t) => {
-  const {auditor} = await auditOffice(t)
+  const {auditor} = await setUpAuditOffice(t)
   const text = (value: string) => `<c t="inlineStr"><is><t>${value}</t></is></c>`
   const heads = ['หน่วยรับตรวจ', 'ประเภท', 'ชื่อโครงการ/กิจกรรม', 'งบประมาณ (บาท)'].map(text).join('')
   const start = [treasury, 'การเงินและบัญชี'].map(text).join('')
@@ -157,7 +158,7 @@ test('an uncalculated formula and an error cell are reported as row errors', asy
 })
 
 test('re-importing an export marks every row as existing, in either language', async (t) => {
-  const {deps, unit, auditor, id} = await auditOffice(t)
+  const {deps, unit, auditor, id} = await setUpAuditOffice(t)
   const {cookie, client} = auditor
   const kinds = [
     'project',
@@ -182,7 +183,7 @@ test('re-importing an export marks every row as existing, in either language', a
     openFindings: at,
     detail: 'บรรทัดหนึ่ง\nบรรทัดสอง',
   }))
-  await postAccepted(t, auditor, list, auditableInput(id(treasury)))
+  await postAndAssertAccepted(t, auditor, list, auditableInput(id(treasury)))
   for (const lang of ['th', 'en']) {
     const response = await fetch(`${client.url}${list}/export.xlsx?year=2571&lang=${lang}`, {headers: {cookie}})
     const {items, total, apply} = await preview(t, auditor, Buffer.from(await response.arrayBuffer()))
@@ -193,18 +194,18 @@ test('re-importing an export marks every row as existing, in either language', a
 })
 
 test('five thousand rows can be previewed and imported', async (t) => {
-  const {auditor} = await auditOffice(t)
+  const {auditor} = await setUpAuditOffice(t)
   const rows = Array.from({length: 5000}, (_, at) => row(`โครงการที่ ${at}`, {detail: 'รายละเอียด'.repeat(20)}))
   const {address, total} = await preview(t, auditor, await fileOf(rows))
   t.is(total, 5000)
   const page = await auditor.client.get(address)
   t.regex(page.text, /4,500/, 'the page shows the first of them and says how many more')
-  await postAccepted(t, auditor, `${address}/application`)
+  await postAndAssertAccepted(t, auditor, `${address}/application`)
   t.is((await readPageJson(auditor, `${list}?year=2571`)).total, 5000)
 })
 
 test('a file with more than the 20,000 items allowed per year is rejected', async (t) => {
-  const {auditor} = await auditOffice(t)
+  const {auditor} = await setUpAuditOffice(t)
   const rows = Array.from({length: 20_001}, (_, at) => row(`โครงการที่ ${at}`))
   const sent = await upload(auditor, await fileOf(rows))
   t.is(sent.status, 422)
@@ -212,9 +213,9 @@ test('a file with more than the 20,000 items allowed per year is rejected', asyn
 })
 
 test('the preview names the differing column when an existing item has another budget', async (t) => {
-  const {chief} = await auditOffice(t)
+  const {chief} = await setUpAuditOffice(t)
   const {address} = await preview(t, chief, await fileOf([row('ฝาย'), row('ถนน')]))
-  await postAccepted(t, chief, `${address}/application`)
+  await postAndAssertAccepted(t, chief, `${address}/application`)
   const {reading} = await preview(t, chief, await fileOf([row('ฝาย'), row('ถนน', {budget: 9000})]))
   t.like(reading.notes, [{kind: 'differs', rows: [{name: 'ถนน', text: 'ต่างกันที่ งบประมาณ (บาท)'}]}, {kind: 'known'}])
 })

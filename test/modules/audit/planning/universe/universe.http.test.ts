@@ -1,7 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import {newId} from '#lib'
-import {auditOffice, type Staff} from '../../../../support/audit/audit-office.ts'
-import {postAccepted, readPageJson} from '../../../../support/audit/audit-plans.ts'
+import {type Staff, setUpAuditOffice} from '../../../../support/audit/audit-office.ts'
+import {postAndAssertAccepted, readPageJson} from '../../../../support/audit/audit-plans.ts'
 import {auditableInput, insertManyAuditables, riskScoreInput} from '../../../../support/audit/auditables.ts'
 import {parseSheet} from '../../../../support/formats/sheet.ts'
 import {countQueries} from '../../../../support/queries.ts'
@@ -11,10 +11,10 @@ const treasury = 'สำนักงานคลังจังหวัดม�
 const health = 'สำนักงานสาธารณสุขจังหวัดมุกดาหาร'
 
 async function universe(t: ExecutionContext) {
-  const office = await auditOffice(t)
+  const office = await setUpAuditOffice(t)
   const {auditor, id} = office
   const add = (more: Record<string, string> = {}, agency = treasury) =>
-    postAccepted(t, auditor, list, auditableInput(id(agency), more))
+    postAndAssertAccepted(t, auditor, list, auditableInput(id(agency), more))
   return {...office, agency: id(treasury), add}
 }
 
@@ -41,7 +41,7 @@ test('an auditable area can be added with its budget, edited and removed', async
     t.regex(page.text, payload)
   const form = await auditor.client.get(`${path}/edit`)
   t.regex(form.text, /value="15\/3\/2568"/)
-  await postAccepted(t, auditor, path, {
+  await postAndAssertAccepted(t, auditor, path, {
     ...auditableInput(agency, {name: 'โครงการขุดลอกคลอง', disbursed: '0'}),
     version: '1',
   })
@@ -204,7 +204,7 @@ test('copying the previous year adds each auditable area once and skips those of
   await auditor.client.post(`${road}/risk`, riskScoreInput('3'))
   await add({name: 'โครงการของหน่วยที่ยุบ'}, health)
   await merge(health, treasury)
-  await postAccepted(t, chief, `${list}/copies/2572`)
+  await postAndAssertAccepted(t, chief, `${list}/copies/2572`)
   const {items} = await readPageJson(chief, `${list}?year=2572`)
   t.deepEqual(
     items.map((item: Item & {risk: unknown}) => [item.name, item.risk]),
@@ -230,18 +230,18 @@ test('copying last year’s auditable areas is offered only while some are uncop
   await add({name: 'โครงการถนน'})
   await add({name: 'โครงการสถานีอนามัย'}, health)
   t.true(await offered())
-  await postAccepted(t, chief, `${list}/copies/2572`)
+  await postAndAssertAccepted(t, chief, `${list}/copies/2572`)
   t.false(await offered())
   const {items} = await readPageJson(chief, `${list}?year=2572`)
   const copied = `${list}/${items[0].id}`
-  await postAccepted(t, chief, copied, {
+  await postAndAssertAccepted(t, chief, copied, {
     ...auditableInput(id(treasury), {name: 'โครงการถนนสายใหม่', year: ''}),
     version: '1',
   })
   t.false(await offered(), 'a copy that is called otherwise is still the copy')
   const late = await add({name: 'โครงการขุดบ่อ'}, health)
   t.true(await offered(), 'something came to last year')
-  await postAccepted(t, chief, `${late}/removal`)
+  await postAndAssertAccepted(t, chief, `${late}/removal`)
   t.false(await offered())
   await add({name: 'โครงการขุดบ่อ'}, health)
   await merge(health, treasury)
@@ -288,7 +288,7 @@ test('the filters are served as a full page, or as a fragment for an htmx reques
 })
 
 test('the export’s plain filename parameter is the real file name when that name is ASCII', async (t) => {
-  const {chief} = await auditOffice(t)
+  const {chief} = await setUpAuditOffice(t)
   const named = async (lang: string) =>
     (await chief.client.get(`${list}/export.xlsx?year=2571&lang=${lang}`)).headers.get('content-disposition') ?? ''
   t.is(await named('en'), 'attachment; filename="Audit universe 2571.xlsx"')

@@ -1,7 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import {serve, testDeps} from '../../../../support/app.ts'
 import {htmlProblems} from '../../../../support/html.ts'
-import {person} from '../../../../support/people.ts'
+import {createTestPerson} from '../../../../support/people.ts'
 import {
   type Fields,
   insertOfficialFromForm,
@@ -17,7 +17,7 @@ async function hrOffice(t: ExecutionContext, more: Fields = {}) {
   const unitId = (await insertExampleUnits(deps)).id(treasuryOfficeName)
   const {provinceId} = await deps.db.selectFrom('unit').selectAll().where('id', '=', unitId).executeTakeFirstOrThrow()
   const nobody = await serve(t, deps)
-  const client = nobody.as((await person(deps, {roles: ['hr-head'], unitId: provinceId})).cookie)
+  const client = nobody.as((await createTestPerson(deps, {roles: ['hr-head'], unitId: provinceId})).cookie)
   const {id} = await insertOfficialFromForm(deps, 1, unitId)
   if (Object.keys(more).length > 0) t.is((await postOfficialCorrection(client, id, more)).status, 303)
   const path = `/personnel/officials/${id}`
@@ -102,7 +102,7 @@ test('the personnel file offers edit links and new orders to HR, but not to a re
   const started = []
   for (const {href} of orderMenu) started.push((await client.getJson(href)).json().form.fields.kind.value)
   t.deepEqual(started, ['probation-passed', 'probation-failed', 'relocate', 'transfer', 'promote'])
-  const head = nobody.as((await person(deps, {roles: ['unit-head'], unitId})).cookie)
+  const head = nobody.as((await createTestPerson(deps, {roles: ['unit-head'], unitId})).cookie)
   const read = await head.get(path)
   t.is(read.status, 200)
   t.notRegex(read.text, /\/correction\?|orders\/new/)
@@ -122,7 +122,7 @@ test('the personnel file and the official’s Today link to the leave balance', 
   const {deps, nobody, client, id, path} = await hrOffice(t)
   const href = `/personnel/leave/officials/${id}`
   t.true((await client.get(path)).text.includes(`href="${href}">วันลาคงเหลือ`))
-  const official = nobody.as((await person(deps, {roles: [], officialId: id})).cookie)
+  const official = nobody.as((await createTestPerson(deps, {roles: [], officialId: id})).cookie)
   t.deepEqual((await official.getJson('/')).json().footLinks, [{label: 'วันลาคงเหลือ', href}])
   t.is((await official.get(href)).status, 200)
 })

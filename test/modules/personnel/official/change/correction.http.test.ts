@@ -5,7 +5,7 @@ import {loadOfficialDatedRows} from '#modules/personnel/official/official-file.s
 import {runJobs, scheduleJob} from '#services/jobs'
 import {serve, testDeps} from '../../../../support/app.ts'
 import {htmlProblems} from '../../../../support/html.ts'
-import {person} from '../../../../support/people.ts'
+import {createTestPerson} from '../../../../support/people.ts'
 import {
   correctionForm,
   type Fields,
@@ -27,7 +27,7 @@ async function hrOffice(t: ExecutionContext) {
   const deps = await testDeps(t)
   const {id} = await insertExampleUnits(deps)
   const unitId = id(treasuryOfficeName)
-  const {cookie} = await person(deps, {roles: ['hr-officer'], unitId, name: 'สุดา บุคคล'})
+  const {cookie} = await createTestPerson(deps, {roles: ['hr-officer'], unitId, name: 'สุดา บุคคล'})
   const client = (await serve(t, deps)).as(cookie)
   const official = await insertOfficialFromForm(deps, 1, unitId)
   const row = () => deps.db.selectFrom('official').selectAll().where('id', '=', official.id).executeTakeFirstOrThrow()
@@ -428,7 +428,7 @@ test('a file’s history shows only the fields that the reader may see', async (
   t.true(officer.history.events[0].note.includes('เข้ารหัสไว้'))
   t.true(officer.history.events[0].note.includes('เงินเดือนเดิมผิด'))
   t.is(officer.identity.masked, `x-xxxx-xxxxx-${fakeNationalId(5).slice(10, 12)}-${fakeNationalId(5).slice(12)}`)
-  const {cookie} = await person(at.deps, {roles: ['unit-head'], unitId: at.unitId})
+  const {cookie} = await createTestPerson(at.deps, {roles: ['unit-head'], unitId: at.unitId})
   const head = await at.client.as(cookie).getJson(at.address)
   t.true(head.json().history.events[0].note.includes('ใจงาม'))
   for (const hidden of ['25,470', '27,000', 'เข้ารหัสไว้', 'เงินเดือนเดิมผิด']) t.false(head.text.includes(hidden), hidden)

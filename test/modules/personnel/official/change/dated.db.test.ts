@@ -5,8 +5,8 @@ import {fixedDateClock, Refusal} from '#lib'
 import type {OfficialFormBody} from '#modules/personnel/official/change/form.ts'
 import {applyDueChangesNightly} from '#modules/personnel/official/forthcoming/forthcoming.actions.ts'
 import {correctOfficial} from '#modules/personnel/official/official.actions.ts'
-import {datedKinds, fieldsByDatedKind} from '#modules/personnel/official/official-correction.ts'
-import {type DatedKind, loadOfficialDatedRows} from '#modules/personnel/official/official-file.store.ts'
+import {fieldsByDatedKind, officialHistoryKinds} from '#modules/personnel/official/official-correction.ts'
+import {loadOfficialDatedRows, type OfficialHistoryKind} from '#modules/personnel/official/official-file.store.ts'
 import type {OfficialRow} from '#modules/personnel/official/official-row.ts'
 import type {JobRun} from '#services/jobs'
 import {addDays, type Day} from '#thai'
@@ -20,14 +20,14 @@ import {insertExampleUnits} from '../../../../support/personnel/province.ts'
  * One generated step of the test. Either a user changes or corrects part of an official's history, such as the salary,
  * or the clock advances by some days.
  */
-type Move = {kind: DatedKind; manner: 'change' | 'correction'; days: number | null; value: number}
+type Move = {kind: OfficialHistoryKind; manner: 'change' | 'correction'; days: number | null; value: number}
 type Step = Move | {pass: number}
 
 const step: fc.Arbitrary<Step> = fc.oneof(
   {
     weight: 5,
     arbitrary: fc.record({
-      kind: fc.constantFrom<DatedKind>('posting', 'salary', 'status'),
+      kind: fc.constantFrom<OfficialHistoryKind>('posting', 'salary', 'status'),
       manner: fc.constantFrom<'change' | 'correction'>('change', 'correction'),
       days: fc.option(fc.integer({min: -40, max: 40}), {nil: null, freq: 4}),
       value: fc.integer({min: 0, max: 3}),
@@ -36,14 +36,15 @@ const step: fc.Arbitrary<Step> = fc.oneof(
   {weight: 2, arbitrary: fc.record({pass: fc.integer({min: 1, max: 30})})},
 )
 
-const sayings: Record<DatedKind, (value: number) => [field: string, typed: string, stored: string | number]> = {
-  posting: (value) => ['positionTitle', `ตำแหน่ง${'กขคง'[value]}`, `ตำแหน่ง${'กขคง'[value]}`],
-  salary: (value) => ['salary', String(20_000 + value), (20_000 + value) * 100],
-  status: (value) => {
-    const status = ['ปฏิบัติราชการ', 'ช่วยราชการ', 'ลาศึกษาต่อ', 'พักราชการ'][value] ?? ''
-    return ['status', status, status]
-  },
-}
+const sayings: Record<OfficialHistoryKind, (value: number) => [field: string, typed: string, stored: string | number]> =
+  {
+    posting: (value) => ['positionTitle', `ตำแหน่ง${'กขคง'[value]}`, `ตำแหน่ง${'กขคง'[value]}`],
+    salary: (value) => ['salary', String(20_000 + value), (20_000 + value) * 100],
+    status: (value) => {
+      const status = ['ปฏิบัติราชการ', 'ช่วยราชการ', 'ลาศึกษาต่อ', 'พักราชการ'][value] ?? ''
+      return ['status', status, status]
+    },
+  }
 
 /** Converts an official’s database row to the text values of the correction form. */
 const formOf = (row: OfficialRow): Record<string, string> => {
@@ -61,7 +62,7 @@ const ended = {signal: new AbortController().signal} as JobRun
  * The expected history of an official. For each kind of history, such as the salary, it lists the values with their
  * start dates, latest first.
  */
-type Ledger = Record<DatedKind, {from: Day | null; value: string | number}[]>
+type Ledger = Record<OfficialHistoryKind, {from: Day | null; value: string | number}[]>
 
 /** Applies a change or correction to the reference model. */
 function pencil(ledger: Ledger, {kind, manner, value}: Move, since: Day | null, today: Day) {
@@ -139,7 +140,7 @@ async function agrees(t: ExecutionContext, deps: Deps, id: string, ledger: Ledge
   const row = await officialOf(deps, id)
   const rows = await loadOfficialDatedRows(deps.db, id)
   const today = deps.clock.today()
-  for (const kind of datedKinds) {
+  for (const kind of officialHistoryKinds) {
     const [field] = sayings[kind](0)
     const holding = rows[kind].filter(({supersededAt}) => supersededAt === null) as unknown as Record<string, unknown>[]
     t.deepEqual(

@@ -3,7 +3,7 @@ import type {Role} from '#core'
 import {newId} from '#lib'
 import {serve, testDeps} from '../../../../support/app.ts'
 import {htmlProblems} from '../../../../support/html.ts'
-import {person} from '../../../../support/people.ts'
+import {createTestPerson} from '../../../../support/people.ts'
 import {insertOfficialFromForm} from '../../../../support/personnel/official-form.ts'
 import {treasuryOfficeName} from '../../../../support/personnel/personnel-file.ts'
 import {insertExampleUnits} from '../../../../support/personnel/province.ts'
@@ -16,7 +16,9 @@ async function withPaper(t: ExecutionContext) {
   const official = await insertOfficialFromForm(deps, 1, unitId)
   const server = await serve(t, deps)
   const as = async (role: Role | null, officialId: string | null = null) =>
-    server.as((await person(deps, {roles: role ? [role] : [], unitId: role ? unitId : null, officialId})).cookie)
+    server.as(
+      (await createTestPerson(deps, {roles: role ? [role] : [], unitId: role ? unitId : null, officialId})).cookie,
+    )
   const officer = await as('hr-officer')
   const path = `/personnel/officials/${official.id}`
   const sent = await officer.upload(

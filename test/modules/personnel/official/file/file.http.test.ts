@@ -3,7 +3,7 @@ import type {Role} from '#core'
 import {newId} from '#lib'
 import {type Client, serve, testDeps} from '../../../../support/app.ts'
 import {htmlProblems} from '../../../../support/html.ts'
-import {person} from '../../../../support/people.ts'
+import {createTestPerson} from '../../../../support/people.ts'
 import {insertOfficialFromForm, newOfficialInput} from '../../../../support/personnel/official-form.ts'
 import {fakeNationalId, treasuryOfficeName} from '../../../../support/personnel/personnel-file.ts'
 import {insertExampleUnits} from '../../../../support/personnel/province.ts'
@@ -24,7 +24,7 @@ async function register(t: ExecutionContext) {
   const there = await insertOfficialFromForm(deps, 2, id(elsewhere), more)
   const client = await serve(t, deps)
   const as = async (role: Role | null, scope: string | null, officialId: string | null = null): Promise<Client> => {
-    const {cookie} = await person(deps, {roles: role ? [role] : [], unitId: scope, officialId})
+    const {cookie} = await createTestPerson(deps, {roles: role ? [role] : [], unitId: scope, officialId})
     return client.as(cookie)
   }
   return {deps, client, here, there, unitId, provinceId: units[0]?.id ?? '', as}

@@ -5,7 +5,7 @@ import {applyDueChangesNightly} from '#modules/personnel/official/forthcoming/fo
 import {findAccountActor} from '#services/accounts'
 import type {JobRun} from '#services/jobs'
 import {createMandateByOrder} from '#services/mandates'
-import {auditOffice} from '../../../../support/audit/audit-office.ts'
+import {setUpAuditOffice} from '../../../../support/audit/audit-office.ts'
 import {consoleCaller} from '../../../../support/console.ts'
 import {postOfficialCorrection} from '../../../../support/personnel/official-form.ts'
 import {insertTestOfficial} from '../../../../support/personnel/officials.ts'
@@ -17,7 +17,7 @@ const moved = (unitId: string, postingSince: string) => ({unitId, postingManner:
 
 /** Sets up an official of `unit` who has `role`, and the head of HR, who records changes to that official. */
 async function holder(t: ExecutionContext, role: Role, unit = treasury) {
-  const office = await auditOffice(t)
+  const office = await setUpAuditOffice(t)
   const officialId = await insertTestOfficial(office.deps, office.id(unit))
   const hr = await office.staff('hr-head', 'ฝ่ายบุคคล')
   const own = await office.staff(role, 'ผู้มีหน้าที่', {unitId: office.id(unit), officialId})

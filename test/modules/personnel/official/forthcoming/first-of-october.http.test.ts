@@ -7,7 +7,7 @@ import {runJobs, scheduleJob} from '#services/jobs'
 import {createMandateByOrder} from '#services/mandates'
 import {serve} from '../../../../support/app.ts'
 import {consoleCaller} from '../../../../support/console.ts'
-import {person} from '../../../../support/people.ts'
+import {createTestPerson} from '../../../../support/people.ts'
 import {setUpPersonnelOrderOffice} from '../../../../support/personnel/hr-desk.ts'
 import {
   type Fields,
@@ -26,8 +26,8 @@ async function office(t: ExecutionContext, file: Fields = {}, roles: Role[] = []
   const desk = await setUpPersonnelOrderOffice(t)
   const {deps, province: unitId, treasury} = desk
   const {id} = await insertOfficialFromForm(deps, 2, treasury, {firstName: 'มานะ', ...file})
-  const {accountId} = await person(deps, {officialId: id, roles, unitId})
-  const admin = (await serve(t, deps)).as((await person(deps, {roles: ['administrator']})).cookie)
+  const {accountId} = await createTestPerson(deps, {officialId: id, roles, unitId})
+  const admin = (await serve(t, deps)).as((await createTestPerson(deps, {roles: ['administrator']})).cookie)
   const second = await desk.as({roles: ['chief-auditor']})
   const grants = deps.db.selectFrom('roleGrant').selectAll().where('accountId', '=', accountId).orderBy('id', 'desc')
   async function decide(verb: string, client = second) {
@@ -152,7 +152,7 @@ test('an import cannot bring forward an oversight officer’s retirement', async
   const unchanged = () => deps.db.selectFrom('official').select('id').where('birthDate', '=', '1977-03-05').execute()
   await send('5/3/2520')
   const {id} = (await unchanged())[1]!
-  await person(deps, {officialId: id, roles: ['governor'], unitId})
+  await createTestPerson(deps, {officialId: id, roles: ['governor'], unitId})
   await send('5/3/2510')
   t.deepEqual(await unchanged(), [{id}])
 })

@@ -3,7 +3,7 @@ import {exportOfficials, importOfficials} from '#modules/personnel'
 import {testDay, testDeps} from '../../../../support/app.ts'
 import {consoleCaller} from '../../../../support/console.ts'
 import {parseSheet} from '../../../../support/formats/sheet.ts'
-import {person as account} from '../../../../support/people.ts'
+import {createTestPerson} from '../../../../support/people.ts'
 import {
   buildPersonnelWorkbook,
   personnelWorkbookRow,
@@ -64,11 +64,11 @@ test('an export contains only officials whose records the caller maintains, and 
     caller,
     await buildPersonnelWorkbook([personnelWorkbookRow(1, {education: '=HYPERLINK("x")'}), elsewhere]),
   )
-  const clerk = await account(deps, {roles: ['agency-hr-clerk'], unitId: id(treasuryOfficeName)})
+  const clerk = await createTestPerson(deps, {roles: ['agency-hr-clerk'], unitId: id(treasuryOfficeName)})
   const {count, bytes} = await exportOfficials(deps, clerk.caller, {asOf: testDay})
   t.is(count, 1)
   const {rows} = await parseSheet(bytes)
   t.is(rows[1]?.cells[15], '=HYPERLINK("x")')
-  const head = await account(deps, {roles: ['unit-head'], unitId: id(treasuryOfficeName)})
+  const head = await createTestPerson(deps, {roles: ['unit-head'], unitId: id(treasuryOfficeName)})
   await t.throwsAsync(exportOfficials(deps, head.caller, {asOf: testDay}), {message: /forbidden/})
 })

@@ -5,7 +5,7 @@ import {newId} from '#lib'
 import {officialsPage} from '#modules/personnel/official/list/list.page.ts'
 import {loadOfficialListPage} from '#modules/personnel/official/list/list.read.ts'
 import {type OfficialListParams, officialListPageSize} from '#modules/personnel/official/list/list.ts'
-import {parseMomentParams} from '#modules/personnel/official/moment/moment.page.ts'
+import {parseAsOfDateParams} from '#modules/personnel/official/moment/moment.page.ts'
 import {insertOfficials} from '#modules/personnel/official/official-batch.store.ts'
 import {buildNewOfficialRow, decryptNationalId} from '#modules/personnel/official/official-row.ts'
 import {listOfficials, type OfficialListQuery} from '#modules/personnel/official/search/list.store.ts'
@@ -13,7 +13,7 @@ import type {OfficialTable} from '#modules/personnel/tables.ts'
 import type {ParsedOfficial} from '#modules/personnel/workbook/reading.ts'
 import {testDay, testDeps} from '../../../../support/app.ts'
 import {consoleCaller} from '../../../../support/console.ts'
-import {person} from '../../../../support/people.ts'
+import {createTestPerson} from '../../../../support/people.ts'
 import {fakeNationalId} from '../../../../support/personnel/personnel-file.ts'
 import {type SeededUnits, seedTestUnits} from '../../../../support/personnel/units.ts'
 import {countQueries} from '../../../../support/queries.ts'
@@ -96,7 +96,7 @@ async function allPages(deps: Deps, ability: Parameters<typeof loadOfficialListP
 async function pageOf(deps: Deps, ability: Parameters<typeof loadOfficialListPage>[1], query: OfficialListParams) {
   const read = await loadOfficialListPage(deps, ability, query)
   const page = officialsPage(
-    {...read, asked: parseMomentParams({}, testDay)},
+    {...read, asked: parseAsOfDateParams({}, testDay)},
     {create: false, count: false, exported: 0},
     translator('th'),
   )
@@ -119,7 +119,7 @@ const scopes: [Role, string | null][] = roles.flatMap((role): [Role, string | nu
 )
 
 async function callerOf(deps: Deps, units: SeededUnits, role: Role, unit: string | null, officialId: string | null) {
-  const {caller} = await person(deps, {roles: [role], unitId: unit ? units.named(unit).id : null, officialId})
+  const {caller} = await createTestPerson(deps, {roles: [role], unitId: unit ? units.named(unit).id : null, officialId})
   return caller
 }
 
@@ -167,7 +167,7 @@ test('the list is empty for the administrator, and shows an official without a r
   const {deps, units, rows} = await register(t, 20)
   const admin = await callerOf(deps, units, 'administrator', null, null)
   t.deepEqual((await allPages(deps, admin.ability, {})).ids, [])
-  const {caller} = await person(deps, {officialId: rows[7]?.id ?? null})
+  const {caller} = await createTestPerson(deps, {officialId: rows[7]?.id ?? null})
   t.deepEqual((await allPages(deps, caller.ability, {})).ids, [rows[7]?.id])
 })
 
@@ -369,7 +369,7 @@ test('officials of another province in the same database are neither listed nor 
 สำนักงานจังหวัดนครพนม,สนจ.นพ,จังหวัดนครพนม,,กระทรวงมหาดไทย,provincial-office
 `
   const both = await seedTestUnits(deps, other)
-  const {caller} = await person(deps, {roles: ['hr-head'], unitId: both.named('จังหวัดนครพนม').id})
+  const {caller} = await createTestPerson(deps, {roles: ['hr-head'], unitId: both.named('จังหวัดนครพนม').id})
   const {ids, total} = await allPages(deps, caller.ability, {})
   t.deepEqual(ids, [])
   t.is(total, 'total 0')

@@ -4,7 +4,7 @@ import {newId} from '#lib'
 import {runJobs} from '#services/jobs'
 import {serve, testDeps} from '../../../../support/app.ts'
 import {parseSheet} from '../../../../support/formats/sheet.ts'
-import {person} from '../../../../support/people.ts'
+import {createTestPerson} from '../../../../support/people.ts'
 import {insertTestOfficial} from '../../../../support/personnel/officials.ts'
 import {seedTestUnits} from '../../../../support/personnel/units.ts'
 
@@ -28,7 +28,8 @@ async function register(t: ExecutionContext) {
   const client = await serve(t, deps)
   const sign = async (roles: Role[], unit?: string, officialId?: string) =>
     client.as(
-      (await person(deps, {roles, unitId: unit ? named(unit).id : null, officialId: officialId ?? null})).cookie,
+      (await createTestPerson(deps, {roles, unitId: unit ? named(unit).id : null, officialId: officialId ?? null}))
+        .cookie,
     )
   return {deps, named, sign, client, ids}
 }
@@ -135,8 +136,8 @@ test('an export contains exactly the filtered list, and the trail records its ro
   t.true(csv.text.includes('คม'))
 })
 
-async function cookieOf(deps: Parameters<typeof person>[0], named: (name: string) => {id: string}) {
-  return (await person(deps, {roles: ['hr-officer'], unitId: named(province).id})).cookie
+async function cookieOf(deps: Parameters<typeof createTestPerson>[0], named: (name: string) => {id: string}) {
+  return (await createTestPerson(deps, {roles: ['hr-officer'], unitId: named(province).id})).cookie
 }
 
 test('a background export contains the officials in the requester’s scope when the job runs, and is recorded in the trail', async (t) => {

@@ -5,15 +5,15 @@ import {adoptNewKeys, exportOfficials} from '#modules/personnel'
 import {serve} from '../../../../support/app.ts'
 import {consoleCaller} from '../../../../support/console.ts'
 import {onceOf} from '../../../../support/database.ts'
-import {seeded} from '../../../../support/example.ts'
-import {person} from '../../../../support/people.ts'
+import {createSeededTestDeps} from '../../../../support/example.ts'
+import {createTestPerson} from '../../../../support/people.ts'
 
 const lost = {field: Buffer.alloc(32, 7), index: Buffer.alloc(32, 8), file: Buffer.alloc(32, 9)}
 
 onceOf(test)(
   'after the key file is lost, the register stays usable with new keys, and a workbook restores the national IDs',
   async (t) => {
-    const deps = await seeded(t, seedProvince)
+    const deps = await createSeededTestDeps(t, seedProvince)
     const caller = await consoleCaller(deps)
     await registerOrVerifyKeys(deps.db, deps.keys, 'secret')
     const {bytes} = await exportOfficials(deps, caller, {asOf: deps.clock.today()})
@@ -31,7 +31,7 @@ onceOf(test)(
       .select('id')
       .where('kind', '=', 'province')
       .executeTakeFirstOrThrow()
-    const {cookie} = await person(after, {roles: ['hr-head'], unitId})
+    const {cookie} = await createTestPerson(after, {roles: ['hr-head'], unitId})
     const hr = (await serve(t, after)).as(cookie)
     const someone = await after.db.selectFrom('official').select('id').executeTakeFirstOrThrow()
     t.is((await hr.get(`/personnel/officials/${someone.id}`)).status, 200)

@@ -10,7 +10,7 @@ import {applyOrder} from '#modules/personnel/order/effect/effect.actions.ts'
 import {addOrderLine} from '#modules/personnel/order/line/line.actions.ts'
 import {putRecordedOrderInForce} from '#modules/personnel/order/order.actions.ts'
 import {testDeps} from '../../../../support/app.ts'
-import {person} from '../../../../support/people.ts'
+import {createTestPerson} from '../../../../support/people.ts'
 import {insertOfficialFromForm} from '../../../../support/personnel/official-form.ts'
 import {orderHeadingInput, orderLineInput} from '../../../../support/personnel/orders.ts'
 import {treasuryOfficeName} from '../../../../support/personnel/personnel-file.ts'
@@ -20,7 +20,7 @@ async function register(t: ExecutionContext) {
   const deps = await testDeps(t)
   const {id, units} = await insertExampleUnits(deps)
   const provinceId = units[0]?.provinceId ?? ''
-  const {caller} = await person(deps, {roles: ['hr-head'], unitId: provinceId})
+  const {caller} = await createTestPerson(deps, {roles: ['hr-head'], unitId: provinceId})
   const official = (await insertOfficialFromForm(deps, 1, id(treasuryOfficeName))).id
   const write = async (day: string, fields: Record<string, string>) => {
     deps.clock = fixedDateClock(day)

@@ -5,7 +5,7 @@ import {officialSubjectDefinition} from '#modules/personnel/official/rule-subjec
 import {retirementDay} from '#modules/personnel/retirement/retirement.ts'
 import {addDays} from '#thai'
 import {serve, testDeps} from '../../../../support/app.ts'
-import {person} from '../../../../support/people.ts'
+import {createTestPerson} from '../../../../support/people.ts'
 import {insertOfficialFromForm} from '../../../../support/personnel/official-form.ts'
 import {fakeNationalId, treasuryOfficeName} from '../../../../support/personnel/personnel-file.ts'
 import {insertExampleUnits} from '../../../../support/personnel/province.ts'
@@ -83,7 +83,7 @@ test('a national ID encrypted with a lost key is treated as unknown, and breaks 
   const [judged] = await officialRuleSubject.facts(lost, {ids: [people[0]?.id ?? '']})
   t.false('nationalId' in (judged?.facts ?? {}))
   t.is(judged?.facts.birthDate, '1988-03-05')
-  const {cookie} = await person(lost, {roles: ['hr-officer'], unitId})
+  const {cookie} = await createTestPerson(lost, {roles: ['hr-officer'], unitId})
   const client = (await serve(t, lost)).as(cookie)
   const page = await client.get(`/personnel/officials/${people[0]?.id}`)
   t.is(page.status, 200)
@@ -94,7 +94,7 @@ test('a national ID encrypted with a lost key is treated as unknown, and breaks 
 
 test('every value that a compliance rule can report as missing links to its field in the official’s correction form', async (t) => {
   const {deps, people, unitId} = await register(t, 1)
-  const {cookie, caller} = await person(deps, {roles: ['hr-officer'], unitId})
+  const {cookie, caller} = await createTestPerson(deps, {roles: ['hr-officer'], unitId})
   const client = (await serve(t, deps)).as(cookie)
   const context = {deps, caller, unitId, ruleId: 'office/own-rule', occurrence: '', isPast: false}
   for (const fact of Object.keys(officialSubjectDefinition.facts).filter(

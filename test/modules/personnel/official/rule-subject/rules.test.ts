@@ -5,12 +5,12 @@ import {evaluateRule} from '#core/rules/engine/evaluate.ts'
 import {personnelTypes} from '#modules/personnel'
 import {officialSubjectDefinition} from '#modules/personnel/official/rule-subject/rule-subject.ts'
 import {retirementDay} from '#modules/personnel/retirement/retirement.ts'
-import {addDays, addYears, fiscalYearOf, shippedCalendar} from '#thai'
+import {addDays, addYears, buildDefaultHolidayCalendar, fiscalYearOf} from '#thai'
 import {allRuleSubjects} from '../../../../support/compliance/subjects.ts'
 
 const catalogue = loadCatalogue('rules', allRuleSubjects)
 const asOf = '2027-01-15'
-const calendar = shippedCalendar()
+const calendar = buildDefaultHolidayCalendar()
 
 /** The input for compliance rules that describes an official who breaches every applicable rule. */
 const amiss = {

@@ -2,14 +2,14 @@ import test, {type ExecutionContext} from 'ava'
 import fc from 'fast-check'
 import {newId} from '#lib'
 import {loadPastOfficialListPage} from '#modules/personnel/official/list/list.read.ts'
-import {buildPastOfficial} from '#modules/personnel/official/moment/moment.file.ts'
+import {buildOfficialRecordAsOf} from '#modules/personnel/official/moment/moment.file.ts'
 import {loadOfficialDatedRows} from '#modules/personnel/official/official-file.store.ts'
 import type {OfficialRow} from '#modules/personnel/official/official-row.ts'
 import {officialStatuses} from '#modules/personnel/official/official-status.ts'
 import {bucketsFor} from '#modules/personnel/official/search/bucket.store.ts'
 import {listPastOfficials} from '#modules/personnel/official/search/list.store.ts'
 import {testDay, testDeps} from '../../../../support/app.ts'
-import {person} from '../../../../support/people.ts'
+import {createTestPerson} from '../../../../support/people.ts'
 import {insertTestOfficial} from '../../../../support/personnel/officials.ts'
 import {seedTestUnits} from '../../../../support/personnel/units.ts'
 import {countQueries} from '../../../../support/queries.ts'
@@ -72,7 +72,7 @@ async function province(t: ExecutionContext, count: number) {
 test('the list as of a date matches the officials’ files on that date, in name order and across pages', async (t) => {
   const {deps, units, rows, files} = await province(t, 70)
   const then = (row: OfficialRow, asOf: string, knownOn: string | null) =>
-    buildPastOfficial(
+    buildOfficialRecordAsOf(
       {row, rows: files.get(row.id) ?? {posting: [], salary: [], status: []}, entries: []},
       {asOf, knownOn},
       testDay,
@@ -140,7 +140,7 @@ test('the list as of a date matches the officials’ files on that date, in name
 
 test('the list as of a date scans the name index, and reads dated rows from covering indexes only', async (t) => {
   const {deps, named} = await province(t, 60)
-  const {caller} = await person(deps, {roles: ['hr-head'], unitId: named('จังหวัดมุกดาหาร').id})
+  const {caller} = await createTestPerson(deps, {roles: ['hr-head'], unitId: named('จังหวัดมุกดาหาร').id})
   const moment = {asOf: '2021-01-01', knownOn: null}
   const queries = countQueries(deps)
   await loadPastOfficialListPage(deps, caller.ability, {}, moment)

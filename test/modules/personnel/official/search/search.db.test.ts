@@ -6,7 +6,7 @@ import {newId} from '#lib'
 import {changeOfficials, insertOfficials} from '#modules/personnel/official/official-batch.store.ts'
 import {buildNewOfficialRow, type OfficialRow} from '#modules/personnel/official/official-row.ts'
 import {bucketsFor} from '#modules/personnel/official/search/bucket.store.ts'
-import {bucketNamePrefix, calculateOfficialBucket} from '#modules/personnel/official/search/bucket.ts'
+import {calculateOfficialSearchBucket, extractNamePrefixFromBucket} from '#modules/personnel/official/search/bucket.ts'
 import {listOfficials, type OfficialListQuery} from '#modules/personnel/official/search/list.store.ts'
 import type {ParsedOfficial} from '#modules/personnel/workbook/reading.ts'
 import {buildNormalisedSearchText, sortKey} from '#thai'
@@ -173,7 +173,7 @@ quick(test)(
   'the search index’s buckets of officials are in name order, and are unchanged by encoding and decoding',
   (t) => {
     const names = fc.sample(person, {numRuns: 2000, seed: 3}).map(({firstName, surname}) => sortKey(firstName, surname))
-    const ranges = names.sort().map((key) => bucketNamePrefix(calculateOfficialBucket(key)))
+    const ranges = names.sort().map((key) => extractNamePrefixFromBucket(calculateOfficialSearchBucket(key)))
     t.deepEqual(
       ranges,
       ranges.toSorted((a, b) => a - b),

@@ -4,7 +4,7 @@ import {decryptNationalId} from '#modules/personnel/official/official-row.ts'
 import {type AnnexField, annexHeadings} from '#modules/personnel/order/annex/annex.ts'
 import {serve, testDeps} from '../../../../support/app.ts'
 import {parseSheet} from '../../../../support/formats/sheet.ts'
-import {person} from '../../../../support/people.ts'
+import {createTestPerson} from '../../../../support/people.ts'
 import {insertOfficialFromForm} from '../../../../support/personnel/official-form.ts'
 import {treasuryOfficeName} from '../../../../support/personnel/personnel-file.ts'
 import {insertExampleUnits} from '../../../../support/personnel/province.ts'
@@ -27,8 +27,8 @@ async function house(t: ExecutionContext, people = 5) {
   const unitId = units[0]?.provinceId ?? ''
   const served = await serve(t, deps)
   const as = async (role: 'governor' | 'agency-hr-clerk') =>
-    served.as((await person(deps, {roles: [role], unitId})).cookie)
-  const {cookie} = await person(deps, {roles: ['hr-officer'], unitId})
+    served.as((await createTestPerson(deps, {roles: [role], unitId})).cookie)
+  const {cookie} = await createTestPerson(deps, {roles: ['hr-officer'], unitId})
   const hr = served.as(cookie)
   const download = async (path: string) =>
     new Uint8Array(await (await fetch(hr.url + path, {headers: {cookie}})).arrayBuffer())

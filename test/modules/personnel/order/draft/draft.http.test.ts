@@ -1,6 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
 import {serve, testDeps} from '../../../../support/app.ts'
-import {person} from '../../../../support/people.ts'
+import {createTestPerson} from '../../../../support/people.ts'
 import {insertOfficialFromForm} from '../../../../support/personnel/official-form.ts'
 import {treasuryOfficeName} from '../../../../support/personnel/personnel-file.ts'
 import {insertExampleUnits} from '../../../../support/personnel/province.ts'
@@ -22,10 +22,10 @@ async function house(t: ExecutionContext) {
   const {id, units} = await insertExampleUnits(deps)
   const home = {unitId: units[0]?.provinceId ?? ''}
   const served = await serve(t, deps)
-  const client = served.as((await person(deps, {roles: ['hr-head'], ...home})).cookie)
-  const governor = served.as((await person(deps, {roles: ['governor'], ...home})).cookie)
+  const client = served.as((await createTestPerson(deps, {roles: ['hr-head'], ...home})).cookie)
+  const governor = served.as((await createTestPerson(deps, {roles: ['governor'], ...home})).cookie)
   const official = await insertOfficialFromForm(deps, 1, id(treasuryOfficeName))
-  const {cookie} = await person(deps, {roles: ['hr-officer'], ...home, officialId: official.id})
+  const {cookie} = await createTestPerson(deps, {roles: ['hr-officer'], ...home, officialId: official.id})
   const recorded = async (more: object = {}) => {
     const answer = await client.post('/personnel/orders/recorded', {...paper, ...more})
     return {answer, at: answer.location?.split('?')[0] ?? ''}

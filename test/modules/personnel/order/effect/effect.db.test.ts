@@ -14,7 +14,7 @@ import type {JobRun} from '#services/jobs'
 import {testDeps} from '../../../../support/app.ts'
 import {consoleCaller} from '../../../../support/console.ts'
 import {quick} from '../../../../support/marks.ts'
-import {person} from '../../../../support/people.ts'
+import {createTestPerson} from '../../../../support/people.ts'
 import {insertOfficialFromForm} from '../../../../support/personnel/official-form.ts'
 import {orderHeadingInput, orderLineInput} from '../../../../support/personnel/orders.ts'
 import {treasuryOfficeName} from '../../../../support/personnel/personnel-file.ts'
@@ -24,7 +24,7 @@ async function house(t: ExecutionContext) {
   const deps = await testDeps(t)
   const {id, units} = await insertExampleUnits(deps)
   const provinceId = units[0]?.provinceId ?? ''
-  const hr = await person(deps, {roles: ['hr-head'], unitId: provinceId})
+  const hr = await createTestPerson(deps, {roles: ['hr-head'], unitId: provinceId})
   const unitId = id(treasuryOfficeName)
   const other = id('สำนักงานจังหวัดมุกดาหาร')
   const official = await insertOfficialFromForm(deps, 1, unitId)

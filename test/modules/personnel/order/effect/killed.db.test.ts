@@ -11,7 +11,7 @@ import type {JobRun} from '#services/jobs'
 import {depsWithDatabase} from '../../../../support/app.ts'
 import {consoleCaller} from '../../../../support/console.ts'
 import {freshDatabaseUrl} from '../../../../support/database.ts'
-import {person} from '../../../../support/people.ts'
+import {createTestPerson} from '../../../../support/people.ts'
 import {insertOfficialFromForm} from '../../../../support/personnel/official-form.ts'
 import {orderHeadingInput, orderLineInput} from '../../../../support/personnel/orders.ts'
 import {treasuryOfficeName} from '../../../../support/personnel/personnel-file.ts'
@@ -25,7 +25,7 @@ test('a process killed while applying an order writes nothing, and the next run 
   const deps = depsWithDatabase(db)
   const {id, units} = await insertExampleUnits(deps)
   const provinceId = units[0]?.provinceId ?? ''
-  const hr = await person(deps, {roles: ['hr-head'], unitId: provinceId})
+  const hr = await createTestPerson(deps, {roles: ['hr-head'], unitId: provinceId})
   const officials = [
     await insertOfficialFromForm(deps, 1, id(treasuryOfficeName)),
     await insertOfficialFromForm(deps, 2, id(treasuryOfficeName)),

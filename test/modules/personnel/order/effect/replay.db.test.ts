@@ -8,7 +8,7 @@ import {transact} from '#core'
 import {Refusal} from '#lib'
 import {importOfficials} from '#modules/personnel'
 import {applyDueChangesNightly} from '#modules/personnel/official/forthcoming/forthcoming.actions.ts'
-import {buildPastOfficial} from '#modules/personnel/official/moment/moment.file.ts'
+import {buildOfficialRecordAsOf} from '#modules/personnel/official/moment/moment.file.ts'
 import {correctOfficial} from '#modules/personnel/official/official.actions.ts'
 import {loadOfficialDatedRows} from '#modules/personnel/official/official-file.store.ts'
 import type {OfficialRow} from '#modules/personnel/official/official-row.ts'
@@ -21,8 +21,8 @@ import type {JobRun} from '#services/jobs'
 import {addDays, type Day} from '#thai'
 import {testDeps} from '../../../../support/app.ts'
 import {consoleCaller} from '../../../../support/console.ts'
-import {propertyRunCount} from '../../../../support/database.ts'
-import {person as account} from '../../../../support/people.ts'
+import {getPropertyTestRunCount} from '../../../../support/database.ts'
+import {createTestPerson} from '../../../../support/people.ts'
 import {insertOfficialFromForm, newOfficialInput} from '../../../../support/personnel/official-form.ts'
 import {orderHeadingInput, orderLineInput} from '../../../../support/personnel/orders.ts'
 import {
@@ -120,7 +120,7 @@ test('after any sequence of orders, corrections and imports, queries by effectiv
   const {id, units} = await insertExampleUnits(deps)
   const provinceId = units[0]?.provinceId ?? ''
   const unitIds = offices.map(id)
-  const hr = (await account(deps, {roles: ['hr-head'], unitId: provinceId})).caller
+  const hr = (await createTestPerson(deps, {roles: ['hr-head'], unitId: provinceId})).caller
   const run = {caller: await consoleCaller(deps), signal: new AbortController().signal} as JobRun
   let number = 0
 
@@ -307,7 +307,7 @@ test('after any sequence of orders, corrections and imports, queries by effectiv
       const file = {row, rows: await loadOfficialDatedRows(deps.db, official), entries: []}
       for (const known of [null, begin, addDays(begin, 4), addDays(begin, 21), today])
         for (let day = addDays(begin, -14); day <= addDays(today, 30); day = addDays(day, 1)) {
-          const then = buildPastOfficial(file, {asOf: day, knownOn: known}, today)
+          const then = buildOfficialRecordAsOf(file, {asOf: day, knownOn: known}, today)
           const shown = {pay: then.salary, unit: then.unitId, status: then.status}
           for (const kind of ['pay', 'unit', 'status'] as const)
             if (shown[kind] !== saidOn(said, kind, day, known))
@@ -317,5 +317,5 @@ test('after any sequence of orders, corrections and imports, queries by effectiv
         }
     }
   })
-  await t.notThrowsAsync(async () => fc.assert(property, {numRuns: propertyRunCount(60), endOnFailure: false}))
+  await t.notThrowsAsync(async () => fc.assert(property, {numRuns: getPropertyTestRunCount(60), endOnFailure: false}))
 })

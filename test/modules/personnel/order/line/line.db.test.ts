@@ -5,7 +5,7 @@ import {addOrderLine, changeOrderLine, lastOrderLineNumber} from '#modules/perso
 import {listOrderLines} from '#modules/personnel/order/order.store.ts'
 import {testDeps} from '../../../../support/app.ts'
 import {quick} from '../../../../support/marks.ts'
-import {person} from '../../../../support/people.ts'
+import {createTestPerson} from '../../../../support/people.ts'
 import {insertOfficialFromForm} from '../../../../support/personnel/official-form.ts'
 import {orderHeadingInput, orderLineInput} from '../../../../support/personnel/orders.ts'
 import {treasuryOfficeName} from '../../../../support/personnel/personnel-file.ts'
@@ -23,7 +23,7 @@ test('an order’s history records the changed fields of a line, but not the sal
   const deps = await testDeps(t)
   const {id, units} = await insertExampleUnits(deps)
   const provinceId = units[0]?.provinceId ?? ''
-  const {caller} = await person(deps, {roles: ['hr-head'], unitId: provinceId})
+  const {caller} = await createTestPerson(deps, {roles: ['hr-head'], unitId: provinceId})
   const {id: officialId} = await insertOfficialFromForm(deps, 1, id(treasuryOfficeName))
   const toUnitId = id('สำนักงานจังหวัดมุกดาหาร')
   await transact(deps, caller, async (tx) => {

@@ -2,7 +2,7 @@ import test, {type ExecutionContext} from 'ava'
 import {formatCellAsText} from '#lib/sheets'
 import {serve, testDeps} from '../../../../support/app.ts'
 import {parseSheet} from '../../../../support/formats/sheet.ts'
-import {person} from '../../../../support/people.ts'
+import {createTestPerson} from '../../../../support/people.ts'
 import {insertOfficialFromForm} from '../../../../support/personnel/official-form.ts'
 import {treasuryOfficeName} from '../../../../support/personnel/personnel-file.ts'
 import {insertExampleUnits} from '../../../../support/personnel/province.ts'
@@ -18,7 +18,7 @@ async function house(t: ExecutionContext) {
   const deps = await testDeps(t)
   const {id, units} = await insertExampleUnits(deps)
   const served = await serve(t, deps)
-  const {cookie} = await person(deps, {roles: ['hr-head'], unitId: units[0]?.provinceId ?? ''})
+  const {cookie} = await createTestPerson(deps, {roles: ['hr-head'], unitId: units[0]?.provinceId ?? ''})
   const hr = served.as(cookie)
   const official = await insertOfficialFromForm(deps, 1, id(treasuryOfficeName), {
     firstName: 'ประเสริฐ',

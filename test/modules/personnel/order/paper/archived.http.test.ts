@@ -7,8 +7,8 @@ import {archiveEarlierDocuments} from '#services/documents/archive-earlier.ts'
 import type {JobRun} from '#services/jobs'
 import {type Client, serve, testDeps} from '../../../../support/app.ts'
 import {consoleCaller} from '../../../../support/console.ts'
-import {propertyRunCount} from '../../../../support/database.ts'
-import {person} from '../../../../support/people.ts'
+import {getPropertyTestRunCount} from '../../../../support/database.ts'
+import {createTestPerson} from '../../../../support/people.ts'
 import {insertOfficialFromForm} from '../../../../support/personnel/official-form.ts'
 import {treasuryOfficeName} from '../../../../support/personnel/personnel-file.ts'
 import {insertExampleUnits} from '../../../../support/personnel/province.ts'
@@ -22,7 +22,7 @@ async function issued(t: ExecutionContext) {
   const home = {unitId: units[0]?.provinceId ?? ''}
   const nobody = await serve(t, deps)
   const as = async (role: 'hr-head' | 'governor' | 'deputy-governor') =>
-    nobody.as((await person(deps, {roles: [role], ...home})).cookie)
+    nobody.as((await createTestPerson(deps, {roles: [role], ...home})).cookie)
   const hr = await as('hr-head')
   const governor = await as('governor')
   const deputy = await as('deputy-governor')
@@ -74,7 +74,7 @@ test('an issued order’s text is unaffected by later changes, and a changed nam
     for (const [name, word] of told) await changes[name as keyof typeof changes]({deps, officialId, unitId}, word)
     t.is(sheetOf((await hr.get(print)).text), before)
   })
-  await fc.assert(holds, {numRuns: propertyRunCount(40), seed: 24})
+  await fc.assert(holds, {numRuns: getPropertyTestRunCount(40), seed: 24})
   await changes['another surname']({deps, officialId, unitId}, 'รักไทย')
   const page = (await hr.get(print)).text
   t.regex(page, /<aside class="sheet-notes"[\s\S]*นายสมชาย ใจดี ปัจจุบันชื่อ นายสมชาย รักไทย/)

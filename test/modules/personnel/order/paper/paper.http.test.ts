@@ -3,7 +3,7 @@ import {orderApproval} from '#modules/personnel/order/paper/paper.proposal.ts'
 import {hashRequestContent} from '#services/approvals'
 import {wordMediaType} from '#services/documents'
 import {serve, testDeps} from '../../../../support/app.ts'
-import {person} from '../../../../support/people.ts'
+import {createTestPerson} from '../../../../support/people.ts'
 import {insertOfficialFromForm} from '../../../../support/personnel/official-form.ts'
 import {treasuryOfficeName} from '../../../../support/personnel/personnel-file.ts'
 import {insertExampleUnits} from '../../../../support/personnel/province.ts'
@@ -14,8 +14,8 @@ async function house(t: ExecutionContext) {
   const {id, units} = await insertExampleUnits(deps)
   const home = {unitId: units[0]?.provinceId ?? ''}
   const served = await serve(t, deps)
-  const hr = served.as((await person(deps, {roles: ['hr-head'], ...home})).cookie)
-  const governor = served.as((await person(deps, {roles: ['governor'], ...home})).cookie)
+  const hr = served.as((await createTestPerson(deps, {roles: ['hr-head'], ...home})).cookie)
+  const governor = served.as((await createTestPerson(deps, {roles: ['governor'], ...home})).cookie)
   const drafted = async (more: object = {}) => {
     const {location} = await hr.post('/personnel/orders', {
       kind: 'relocate',

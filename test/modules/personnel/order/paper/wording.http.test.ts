@@ -2,7 +2,7 @@ import test, {type ExecutionContext} from 'ava'
 import {handoverPath} from '#modules/personnel/handover/handover.ts'
 import {orderApproval} from '#modules/personnel/order/paper/paper.proposal.ts'
 import {hashRequestContent} from '#services/approvals'
-import {wordingPath} from '#services/documents'
+import {editDocumentWordingPath} from '#services/documents'
 import {setUpPersonnelOrderOffice} from '../../../../support/personnel/hr-desk.ts'
 import {type Fields, prefilledValues} from '../../../../support/personnel/official-form.ts'
 import {sampleFileBytes} from '../../../../support/services/files.ts'
@@ -64,8 +64,8 @@ test('an acting appointment prints the title under which the official signs only
 test('the signer sees the edited wording of an order and its memorandum, and one form records the number, the scan and the signer’s changes', async (t) => {
   const {deps, hr, governor, as, drafted, propose, approve, withScan} = await office(t)
   const {at, id} = await drafted('salary', {toSalary: '26000'})
-  const order = wordingPath('order', id)
-  const memo = wordingPath('personnel-order-request', id)
+  const order = editDocumentWordingPath('order', id)
+  const memo = editDocumentWordingPath('personnel-order-request', id)
   for (const editor of [order, memo]) {
     t.true((await hr.get(`${at}/proposal`)).text.includes(editor))
     t.is((await governor.get(editor)).status, 404)
@@ -101,7 +101,11 @@ test('a salary typed into an order’s memorandum is hidden from unauthorised re
   const {deps, hr, as, drafted, propose} = await office(t)
   const head = await as({roles: ['head-of-office']})
   const {at, id} = await drafted('salary', {toSalary: '26000'})
-  await submitEditedWording(hr, wordingPath('personnel-order-request', id), (text) => `${text} ในอัตรา 26,000 บาท`)
+  await submitEditedWording(
+    hr,
+    editDocumentWordingPath('personnel-order-request', id),
+    (text) => `${text} ในอัตรา 26,000 บาท`,
+  )
   const request = await propose(at, 'head-of-office')
   t.regex(await printedText(hr, request), /ในอัตรา 26,000/)
   t.regex(await printedText(head, request), /ในอัตรา ไม่แสดง/)
@@ -151,9 +155,12 @@ test('HR rewords a certificate, the retirement announcement and a handover, and 
   const issue = (await hr.post(`/personnel/officials/${official.id}/certificates`, {})).location ?? ''
   const certificate = issue.replace(/issue$/, 'print')
   const editors = {
-    [certificate]: wordingPath('certificate', issue.split('/').at(-2) ?? ''),
-    '/personnel/officials/retirements/notice': wordingPath('retirement-notice', `${province.slice(0, -4)}2570`),
-    [`${handoverPath(official.id)}/print`]: wordingPath('work-handover', official.id),
+    [certificate]: editDocumentWordingPath('certificate', issue.split('/').at(-2) ?? ''),
+    '/personnel/officials/retirements/notice': editDocumentWordingPath(
+      'retirement-notice',
+      `${province.slice(0, -4)}2570`,
+    ),
+    [`${handoverPath(official.id)}/print`]: editDocumentWordingPath('work-handover', official.id),
   }
   for (const [print, editor] of Object.entries(editors)) {
     t.true((await hr.get(print)).text.includes(editor), print)
@@ -195,7 +202,7 @@ for (const [kind, line] of [
     const head = await as({roles: ['head-of-office']})
     const preamble = 'เดิมได้รับ 25130 หรือ ๒๕,๑๓๐'
     const {at, id} = await drafted(kind, line, {preamble})
-    const editor = wordingPath('order', id)
+    const editor = editDocumentWordingPath('order', id)
     for (const pay of ['25,130', '๒๕๑๓๐'])
       t.is((await submitEditedWording(hr, editor, (text) => `${text} ${pay}`)).status, 422)
     t.is((await submitEditedWording(hr, editor, extended)).status, 303)
@@ -222,7 +229,7 @@ test('each year’s retirement announcement has its own wording, and an editor U
   const print = (year: number) => `/personnel/officials/retirements/notice?year=${year}`
   const [editor = ''] = /\/documents\/[\w/-]+\/wording/.exec((await hr.get(print(2571))).text) ?? []
   t.is((await submitEditedWording(hr, editor, (text) => `${text}\nพิธีปีหน้า`)).location, print(2571))
-  await submitEditedWording(hr, wordingPath('retirement-notice', province), (text) => `${text}\nพิธีปีนี้`)
+  await submitEditedWording(hr, editDocumentWordingPath('retirement-notice', province), (text) => `${text}\nพิธีปีนี้`)
   const added = async (year: number) => (await printedText(hr, print(year))).match(/พิธี\S+/g)?.join()
   t.deepEqual(await Array.fromAsync([2570, 2571, 2572], added), ['พิธีปีนี้', 'พิธีปีหน้า', undefined])
   t.is((await hr.get(editor.replace('2571/', '2500/'))).status, 404)

@@ -5,7 +5,7 @@ import {applyOrders} from '#modules/personnel/order/effect/effect.actions.ts'
 import type {JobRun} from '#services/jobs'
 import {serve, testDeps} from '../../../../support/app.ts'
 import {consoleCaller} from '../../../../support/console.ts'
-import {person} from '../../../../support/people.ts'
+import {createTestPerson} from '../../../../support/people.ts'
 import {insertOfficialFromForm} from '../../../../support/personnel/official-form.ts'
 import {treasuryOfficeName} from '../../../../support/personnel/personnel-file.ts'
 import {insertExampleUnits} from '../../../../support/personnel/province.ts'
@@ -20,7 +20,7 @@ const employee = {
 async function house(t: ExecutionContext) {
   const deps = await testDeps(t)
   const {id, units} = await insertExampleUnits(deps)
-  const hr = await person(deps, {roles: ['hr-head'], unitId: units[0]?.provinceId ?? ''})
+  const hr = await createTestPerson(deps, {roles: ['hr-head'], unitId: units[0]?.provinceId ?? ''})
   const client = (await serve(t, deps)).as(hr.cookie)
   const official = await insertOfficialFromForm(deps, 1, id(treasuryOfficeName), employee)
   const kept = await client.post(`/personnel/officials/${official.id}/entries/contract`, {

@@ -9,7 +9,7 @@ import type {NewOrderLine} from '#modules/personnel/order/line/line.ts'
 import {putRecordedOrderInForce} from '#modules/personnel/order/order.actions.ts'
 import {appointmentRuleSubject} from '#modules/personnel/order/rule-subject/rule-subject.ts'
 import {testDeps} from '../../../../support/app.ts'
-import {person} from '../../../../support/people.ts'
+import {createTestPerson} from '../../../../support/people.ts'
 import {insertOfficialFromForm} from '../../../../support/personnel/official-form.ts'
 import {orderHeadingInput, orderLineInput} from '../../../../support/personnel/orders.ts'
 import {treasuryOfficeName} from '../../../../support/personnel/personnel-file.ts'
@@ -20,7 +20,7 @@ async function house(t: ExecutionContext) {
   const deps = await testDeps(t)
   const {id, units} = await insertExampleUnits(deps)
   const provinceId = units[0]?.provinceId ?? ''
-  const {caller} = await person(deps, {roles: ['hr-head'], unitId: provinceId})
+  const {caller} = await createTestPerson(deps, {roles: ['hr-head'], unitId: provinceId})
   const officials: string[] = []
   for (let number = 1; number <= 4; number += 1)
     officials.push((await insertOfficialFromForm(deps, number, id(treasuryOfficeName))).id)

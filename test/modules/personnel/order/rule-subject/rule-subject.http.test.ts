@@ -3,7 +3,7 @@ import type {Role} from '#core'
 import {runJobs} from '#services/jobs'
 import type {Client} from '../../../../support/app.ts'
 import {serve, testDeps} from '../../../../support/app.ts'
-import {person} from '../../../../support/people.ts'
+import {createTestPerson} from '../../../../support/people.ts'
 import {insertOfficialFromForm} from '../../../../support/personnel/official-form.ts'
 import {treasuryOfficeName} from '../../../../support/personnel/personnel-file.ts'
 import {insertExampleUnits} from '../../../../support/personnel/province.ts'
@@ -13,7 +13,7 @@ async function house(t: ExecutionContext) {
   const {id, units} = await insertExampleUnits(deps)
   const unitId = units[0]?.provinceId ?? ''
   const nobody = await serve(t, deps)
-  const as = async (role: Role) => nobody.as((await person(deps, {roles: [role], unitId})).cookie)
+  const as = async (role: Role) => nobody.as((await createTestPerson(deps, {roles: [role], unitId})).cookie)
   const hr = await as('hr-head')
   const official = await insertOfficialFromForm(deps, 1, id(treasuryOfficeName))
   return {deps, hr, as, official, id}

@@ -2,7 +2,7 @@ import type {Tx} from '#core'
 import {conflict, invalidField} from '#lib'
 import {lockMatrixEngagement} from '../matrix.actions.ts'
 import {matrixRows} from '../matrix.store.ts'
-import {matrixRowsConflict, pickMatrixRowContent} from '../matrix.ts'
+import {areMatrixRowsInConflict, pickMatrixRowContent} from '../matrix.ts'
 import type {MatrixRowContent} from '../tables.ts'
 import {loadMatrixLibrary, matrixTemplates} from './library.store.ts'
 import {maxMatrixTemplates} from './library.ts'
@@ -14,7 +14,7 @@ import {maxMatrixTemplates} from './library.ts'
 async function assertFitsLibrary(tx: Tx, unitId: string, input: MatrixRowContent, self: string | null): Promise<void> {
   const {inUse} = await loadMatrixLibrary(tx.db, tx.ability, unitId)
   const others = inUse.filter(({id, own}) => own !== null && id !== self)
-  if (others.some((each) => matrixRowsConflict(each, input))) throw conflict('matrix.problem.inLibrary')
+  if (others.some((each) => areMatrixRowsInConflict(each, input))) throw conflict('matrix.problem.inLibrary')
   if (others.length >= maxMatrixTemplates)
     throw invalidField('', 'matrix.problem.libraryFull', {most: maxMatrixTemplates})
 }

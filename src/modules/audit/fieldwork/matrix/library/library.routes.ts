@@ -6,7 +6,7 @@ import {
   formGroup,
   getPageReader,
   loadById,
-  type PageReader,
+  type PageViewerContext,
   parseQueryParams,
   type Routes,
   show,
@@ -30,7 +30,11 @@ import {
 const subjectPath = (subject: string): string => withSubjectQuery(matrixLibraryPath, subject)
 
 /** Builds the library page: the list of subjects, and the entries of the selected subject, by default the first. */
-function libraryPage(library: ReturnType<typeof buildMatrixLibrary>, wanted: string | undefined, reader: PageReader) {
+function libraryPage(
+  library: ReturnType<typeof buildMatrixLibrary>,
+  wanted: string | undefined,
+  reader: PageViewerContext,
+) {
   const {ability, t} = reader
   const {inUse, withdrawn} = library
   const bySubject = Map.groupBy([...inUse, ...withdrawn], ({subject}) => subject)
@@ -53,7 +57,7 @@ function libraryPage(library: ReturnType<typeof buildMatrixLibrary>, wanted: str
   }
 }
 
-function buildEntryRow(row: MatrixLibraryEntry, canEditAny: boolean, {ability, t}: PageReader) {
+function buildEntryRow(row: MatrixLibraryEntry, canEditAny: boolean, {ability, t}: PageViewerContext) {
   const {id, own} = row
   const canEdit = own ? can(ability, 'edit', 'MatrixTemplate', own) : canEditAny
   const origin = own ? (own.withdrawn === 1 ? 'withdrawn' : 'own') : 'starting'

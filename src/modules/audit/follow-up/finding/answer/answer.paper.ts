@@ -1,12 +1,12 @@
 // Builds the report's text on an agency's response to a finding and the auditors' reply, always in Thai.
 import {type Reader, translator} from '#core'
-import {type DocumentBlock, headingBlock, labelledBlocks, textBlock} from '#services/approvals'
+import {buildLabelledDocumentBlocks, type DocumentBlock, headingBlock, textBlock} from '#services/approvals'
 import {filesOfRecords} from '#services/files'
 import {type Day, parseTextIntoBlocks} from '#thai'
 import {engagementById} from '../../../fieldwork/engagement/engagement.store.ts'
 import {listIssuedFindingEditions} from '../edition/edition.store.ts'
 import {findingAmendmentBlocks, withdrawnFindingBlocks} from '../edition/edition.text.ts'
-import {longDay} from '../finding.paper.ts'
+import {formatLongDateOrDash} from '../finding.paper.ts'
 import {listFindingResponses} from '../follow-up/follow-up.store.ts'
 import {awaitsAgencyResponse} from '../follow-up/follow-up.ts'
 import type {FindingResponseTable, FindingTable} from '../tables.ts'
@@ -56,7 +56,7 @@ export function agencyResponseBlocks(
   const due = finding.answerDueOn ?? time.responseDueOn
   const which = findingVersionNumber(finding) > 1 ? `ข้อตรวจพบฉบับที่ ${findingVersionNumber(finding)} ` : ''
   const silence = textBlock(
-    `หน่วยรับตรวจ${noResponseLabel(time.final)}${which}${due === null ? '' : `ซึ่งกำหนดให้ชี้แจงภายในวันที่ ${longDay(due)}`}`,
+    `หน่วยรับตรวจ${noResponseLabel(time.final)}${which}${due === null ? '' : `ซึ่งกำหนดให้ชี้แจงภายในวันที่ ${formatLongDateOrDash(due)}`}`,
   )
   if (!payload) return [headingBlock(`${name}: ${noResponseLabel(time.final)}`), silence]
   return [
@@ -72,12 +72,12 @@ function responseBlocks({number, engagementId}: FindingTable, {answer, files}: R
   const {owner, actionDueOn, reply} = answer
   const which = engagementId === null ? '' : `ข้อที่ ${number}`
   return [
-    ...labelledBlocks('เหตุผล', answer.reasons),
-    ...labelledBlocks('สิ่งที่จะดำเนินการ', answer.action),
-    ...labelledBlocks('ผู้รับผิดชอบ', owner),
-    ...labelledBlocks('วันแล้วเสร็จที่หน่วยรับตรวจเสนอ', actionDueOn && longDay(actionDueOn)),
-    ...labelledBlocks('เอกสารประกอบคำชี้แจง', files.join(', ') || null),
-    textBlock(`ยืนยันคำชี้แจงโดย ${answer.confirmedByName} เมื่อวันที่ ${longDay(answer.confirmedOn)}`),
+    ...buildLabelledDocumentBlocks('เหตุผล', answer.reasons),
+    ...buildLabelledDocumentBlocks('สิ่งที่จะดำเนินการ', answer.action),
+    ...buildLabelledDocumentBlocks('ผู้รับผิดชอบ', owner),
+    ...buildLabelledDocumentBlocks('วันแล้วเสร็จที่หน่วยรับตรวจเสนอ', actionDueOn && formatLongDateOrDash(actionDueOn)),
+    ...buildLabelledDocumentBlocks('เอกสารประกอบคำชี้แจง', files.join(', ') || null),
+    textBlock(`ยืนยันคำชี้แจงโดย ${answer.confirmedByName} เมื่อวันที่ ${formatLongDateOrDash(answer.confirmedOn)}`),
     ...(reply === null ? [] : [headingBlock(`ความเห็นของผู้ตรวจสอบต่อคำชี้แจง${which}`), ...parseTextIntoBlocks(reply)]),
   ]
 }

@@ -1,7 +1,7 @@
 import type {Reader, Translate} from '#core'
 import {buildNoDataCardIfModuleUnused, buildOverviewCard, type OverviewCard} from '#services/briefing'
 import {formatNumber} from '#thai'
-import type {PageReader} from '#web'
+import type {PageViewerContext} from '#web'
 import {buildBarChart} from '#web/charts'
 import type {Agency} from '../../../agencies.ts'
 import {earliestAuditDatesSource} from '../../../records-begin.store.ts'
@@ -10,7 +10,11 @@ import {findingsBoardPath} from './board.ts'
 
 const overdue: [string, string] = ['what', 'overdue']
 
-export async function findingsCard(db: Reader, units: readonly string[], reader: PageReader): Promise<OverviewCard> {
+export async function findingsCard(
+  db: Reader,
+  units: readonly string[],
+  reader: PageViewerContext,
+): Promise<OverviewCard> {
   const {today, t} = reader
   const heading = {id: 'findings', title: t('overview.findings.title'), href: findingsBoardPath([['order', 'age']])}
   const ages = await countOpenFindingsByAge(db, units, today)

@@ -2,7 +2,7 @@
 // memory.
 import {cached, type Reader, rawQuery} from '#core'
 import {addDays, addMonths, type Day} from '#thai'
-import {notCompletedSql, openFindingStates} from '../follow-up/follow-up.ts'
+import {correctiveActionIncompleteSql, openFindingStates} from '../follow-up/follow-up.ts'
 import {type BoardQuickFilter, findingDueSoonDays} from './board.ts'
 
 type CountRow = {unitId: string; agencyId: string; state: string; total: number; firstDueOn: Day | null} & Record<
@@ -17,9 +17,9 @@ const sum = (condition: string, name: string) => `sum(case when ${condition} the
 const loadCountRows = cached(async (db: Reader, today: Day): Promise<CountRow[]> => {
   const rows = await rawQuery<CountRow>(
     db,
-    `select unit_id as unitId, agency_id as agencyId, state, count(*) as total, ${sum(`due_on < ? and ${notCompletedSql}`, 'overdue')},
-    min(case when ${notCompletedSql} then due_on end) as firstDueOn,
-    ${sum(`due_on >= ? and due_on <= ? and ${notCompletedSql}`, 'soon')},
+    `select unit_id as unitId, agency_id as agencyId, state, count(*) as total, ${sum(`due_on < ? and ${correctiveActionIncompleteSql}`, 'overdue')},
+    min(case when ${correctiveActionIncompleteSql} then due_on end) as firstDueOn,
+    ${sum(`due_on >= ? and due_on <= ? and ${correctiveActionIncompleteSql}`, 'soon')},
     ${sum('done_reported_on is not null and verified_on is null', 'verification')},
     ${sum('extension_asked_on is not null', 'extension')}, ${sum('verified_on is not null', 'closure')}
     from finding where state in (${states}) group by unit_id, state, agency_id`,
@@ -70,7 +70,7 @@ const loadAgeRows = cached((db: Reader, today: Day) => {
   return rawQuery<{unitId: string; months: number; total: number; overdue: number}>(
     db,
     `select unit_id as unitId, case ${limits.map((months) => `when issued_on < ? then ${months}`).join(' ')} else 0 end as months,
-    count(*) as total, ${sum(`due_on < ? and ${notCompletedSql}`, 'overdue')} from finding where state in (${states}) group by unit_id, months`,
+    count(*) as total, ${sum(`due_on < ? and ${correctiveActionIncompleteSql}`, 'overdue')} from finding where state in (${states}) group by unit_id, months`,
     [...limits.map((months) => addMonths(today, -months)), today],
   )
 })

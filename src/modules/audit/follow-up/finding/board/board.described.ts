@@ -2,9 +2,9 @@
 import {z} from 'zod'
 import {
   type ApiListDescription,
+  apiDateSchema,
   badge,
   buildOptionalPathSchema,
-  day,
   href,
   id,
   nullableText,
@@ -46,8 +46,8 @@ export const lists: Record<string, ApiListDescription> = {
       letter: nullableText.describe('The letter in which another body reported it; else null.'),
       reply: badge.extend({late}).nullable().describe('The reply owed or last sent to that body; else null.'),
       tort: tort.nullable().describe('Its case of tort liability; null if the reader sees none.'),
-      issuedOn: day.nullable().describe('When it was issued; null if that is not recorded.'),
-      dueOn: day.nullable().describe('The deadline for correcting it; null without one.'),
+      issuedOn: apiDateSchema.nullable().describe('When it was issued; null if that is not recorded.'),
+      dueOn: apiDateSchema.nullable().describe('The deadline for correcting it; null without one.'),
       late: late.describe('It waits for the agency, and `dueOn` has passed.'),
       money: nullableText.describe('The damage and what was returned, in words; null without amounts.'),
       owed: nullableText.describe('The money that is still to be returned, in words; null if there is none.'),

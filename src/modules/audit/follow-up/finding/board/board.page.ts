@@ -1,6 +1,6 @@
 import {can, type Translate} from '#core'
 import {daysBetween, formatWithCommas} from '#thai'
-import {buildPager, buildTranslatedOptions, type PageReader, pageHead} from '#web'
+import {buildPager, buildTranslatedOptions, type PageViewerContext, pageHead} from '#web'
 import {type Agency, agencyOptions} from '../../../agencies.ts'
 import {tortsPath} from '../../tort/tort.ts'
 import {calculateFindingBalance} from '../balance.ts'
@@ -8,7 +8,7 @@ import {findingPath, findingStateBadge, findingsPath} from '../finding.ts'
 import {
   awaitsCorrectiveAction,
   awaitsVerification,
-  type Completion,
+  type FindingCompletionDates,
   isFindingInFollowUp,
 } from '../follow-up/follow-up.ts'
 import {buildExternalReplyBadge} from '../others/others.ts'
@@ -63,7 +63,7 @@ export function findingProgressBadge(row: Pick<BoardRow, 'state' | 'doneReported
 
 /** Describes how many days remain until an open finding is due, or how many days it is overdue. */
 export function describeFindingDeadline(
-  {dueOn, ...row}: Completion & Pick<BoardRow, 'state' | 'dueOn'>,
+  {dueOn, ...row}: FindingCompletionDates & Pick<BoardRow, 'state' | 'dueOn'>,
   today: string,
   t: Translate,
 ) {
@@ -73,7 +73,7 @@ export function describeFindingDeadline(
 }
 
 /** The board of the province's open findings, the most urgent first. */
-export function findingsBoardPage(read: FindingsBoardData, {ability, today, t}: PageReader) {
+export function findingsBoardPage(read: FindingsBoardData, {ability, today, t}: PageViewerContext) {
   const {rows, filter, counts, onFirst, unit} = read
   const shown = rows.slice(0, boardPageSize)
   const last = shown.at(-1)

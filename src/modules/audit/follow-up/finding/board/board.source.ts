@@ -1,7 +1,7 @@
 // The columns by which the list of findings can be sorted and counted.
 import type {Reader} from '#core'
 import type {ListSource} from '#services/lists'
-import type {PageReader} from '#web'
+import type {PageViewerContext} from '#web'
 import {agenciesById} from '../../../agencies.ts'
 import {calculateFindingBalance} from '../balance.ts'
 import {loadSeverityLevels} from '../severity.ts'
@@ -41,7 +41,7 @@ export async function* readFindingBatches<Row extends BoardRow>(
 
 export async function buildFindingsListSource<Row extends BoardRow>(
   db: Reader,
-  {ability, today, t}: PageReader,
+  {ability, today, t}: PageViewerContext,
   units: readonly string[],
   filter: BoardFilter,
   readPage: ReadPage<Row>,

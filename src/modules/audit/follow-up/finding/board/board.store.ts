@@ -11,7 +11,7 @@ import {
 } from '#core'
 import {addDays, type Day} from '#thai'
 import {listOwnAuditUnits} from '../../../own-unit.ts'
-import {notCompletedSql, openFindingStates} from '../follow-up/follow-up.ts'
+import {correctiveActionIncompleteSql, openFindingStates} from '../follow-up/follow-up.ts'
 import type {FindingTable} from '../tables.ts'
 import {
   type BoardCursor,
@@ -74,9 +74,9 @@ export const listInspectableAuditUnitIds = async (db: Reader, ability: Ability):
 type SqlFragment = {text: string; values: unknown[]}
 
 const quickFilterConditions: Record<BoardQuickFilter, (today: Day) => SqlFragment> = {
-  overdue: (today) => ({text: `due_on < ? and ${notCompletedSql}`, values: [today]}),
+  overdue: (today) => ({text: `due_on < ? and ${correctiveActionIncompleteSql}`, values: [today]}),
   soon: (today) => ({
-    text: `due_on >= ? and due_on <= ? and ${notCompletedSql}`,
+    text: `due_on >= ? and due_on <= ? and ${correctiveActionIncompleteSql}`,
     values: [today, addDays(today, findingDueSoonDays)],
   }),
   response: () => ({text: "state = 'issued'", values: []}),

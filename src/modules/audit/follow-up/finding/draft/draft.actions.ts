@@ -21,7 +21,7 @@ import {
 import {acceptsDraftFindings, missingFindingParts} from '../finding.ts'
 import {listCitableWorkingPapers, listCitedPaperIds, setCitedWorkingPapers} from '../finding-reference.store.ts'
 import {listFindingFollowUps, listFindingResponses} from '../follow-up/follow-up.store.ts'
-import {validateRepeatCitation} from '../repeat.store.ts'
+import {validateEarlierFindingReference} from '../repeat.store.ts'
 import {isHighestSeverity, loadSeverityLevels} from '../severity.ts'
 
 /** The engagement, locked, if the actor may draft findings in it. @throws Refusal not-found, forbidden, conflict */
@@ -154,7 +154,7 @@ async function assertValidInput(
   const {agencyId} = input
   const repeatOf = current?.agencyId === agencyId ? current.repeatOf : null
   problems.push(
-    ...(await validateRepeatCitation(tx, {engagementId: engagement.id, agencyId, repeatOf}, input.repeatOf)),
+    ...(await validateEarlierFindingReference(tx, {engagementId: engagement.id, agencyId, repeatOf}, input.repeatOf)),
   )
   const noted = input.seriousNotedOn
   if (noted !== null && noted > tx.today) wrong('seriousNotedOn', 'audit.problem.notYet')

@@ -2,7 +2,7 @@ import type {Translate} from '#core'
 import {formatBaht, formatDay, type Lang} from '#thai'
 import {type Ctx, type FormState, type ShownForm, translatorFor} from '#web'
 import type {FindingTable} from '../../../tables.ts'
-import {displayedFindingParts, findingMoneyParts} from '../finding.ts'
+import {displayedFindingParts, findingAmountFieldNames} from '../finding.ts'
 
 /**
  * After an edit conflict, lists the values that the other user saved, to show beside the submitted values. Returns null
@@ -18,7 +18,7 @@ function listConflictingValues({detail, merge}: FormState, lang: Lang, t: Transl
     ...displayedFindingParts.map((part) => ({label: t(`finding.field.${part}`), text: theirs[part]})),
     {label: t('finding.field.owner'), text: theirs.owner},
     {label: t('finding.field.dueOn'), text: day(theirs.dueOn)},
-    ...findingMoneyParts.map((part) => ({
+    ...findingAmountFieldNames.map((part) => ({
       label: t(`finding.field.${part}`),
       text: theirs[part] === null ? null : formatBaht(theirs[part]),
     })),

@@ -9,18 +9,18 @@ import {
 import {listRoutes} from '#services/lists'
 import {formatDay} from '#thai'
 import {
+  buildCheckboxListPage,
+  bulkSelectionFields,
   type Ctx,
-  type DefinePages,
   field,
   formGroup,
   getPageReader,
+  type PageRouteRegistrar,
   pageHead,
   parseQueryParams,
   type Routes,
   readPageOffset,
   requireSelectedRows,
-  tickFields,
-  tickPage,
   toRowSelection,
   translatorFor,
   validateRowSelection,
@@ -28,14 +28,14 @@ import {
   withQuery,
 } from '#web'
 import {agencyOptions, listAuditableAgencies} from '../../../agencies.ts'
-import {engagements, visibleEngagement} from '../../../fieldwork/engagement/engagement.store.ts'
+import {engagements, findVisibleEngagement} from '../../../fieldwork/engagement/engagement.store.ts'
 import {engagementPath, engagementsPath, isConsulting} from '../../../fieldwork/engagement/engagement.ts'
 import {loadInspectableEngagement} from '../../../fieldwork/team/finding-access.ts'
 import type {EngagementTable} from '../../../tables.ts'
 import {
+  buildOfficeDefinedOptions,
   findingFields,
   findingTitleField,
-  officeValueOptions,
   severityField,
   validateFindingAmounts,
 } from '../finding.fields.ts'
@@ -94,7 +94,7 @@ function buildFindingParts(breaches: readonly Breach[]) {
 }
 
 /** The form that drafts a finding from breaches found by the compliance checks. */
-export const findingFromResultsRoutes: DefinePages = (router, deps) =>
+export const findingFromResultsRoutes: PageRouteRegistrar = (router, deps) =>
   formGroup(router, deps, {messages: 'resultFinding'})('new', {
     path: findingFromResultsPath,
     async load({state, query}: Ctx) {
@@ -106,14 +106,14 @@ export const findingFromResultsRoutes: DefinePages = (router, deps) =>
       return {open, breaches: await loadBreachesForNewFinding(deps, ability, query, 'th')}
     },
     fields: {
-      ...tickFields,
+      ...bulkSelectionFields,
       engagementId: field.reference({help: true}),
       title: findingTitleField,
       severity: severityField,
     },
     widgets: async ({open}) => ({
       engagementId: {options: open.map(({id, title}) => ({value: id, label: title}))},
-      severity: {options: officeValueOptions(await loadSeverityLevels(deps.db, deps.clock.today()))},
+      severity: {options: buildOfficeDefinedOptions(await loadSeverityLevels(deps.db, deps.clock.today()))},
     }),
     suggest: ({breaches: [first, ...others]}) =>
       first && others.every(({ruleId}) => ruleId === first.ruleId)
@@ -142,7 +142,7 @@ export const findingFromResultsRoutes: DefinePages = (router, deps) =>
         under: unit?.name ?? null,
         cells: [heading, sentence ?? ''],
       }))
-      return tickPage(place, rows.slice(readPageOffset(ctx)), readPageOffset(ctx), shown, t)
+      return buildCheckboxListPage(place, rows.slice(readPageOffset(ctx)), readPageOffset(ctx), shown, t)
     },
     async run(tx, {open, breaches}, {engagementId, title, severity, ...ticks}) {
       const agencyId = open.find(({id}) => id === engagementId)?.agencyId
@@ -222,7 +222,7 @@ export function findingDraftRoutes(router: Routes, deps: Deps): void {
     values: async (row) => ({...row, papers: await listCitedPaperIds(deps.db, row.engagementId ?? '', row.id)}),
     version: (row) => row.version,
     async page({engagementId}, t, ctx) {
-      const engagement = orNotFound(await visibleEngagement(deps.db, ctx.state.caller.ability, engagementId ?? ''))
+      const engagement = orNotFound(await findVisibleEngagement(deps.db, ctx.state.caller.ability, engagementId ?? ''))
       return leadAndCrumbs(engagement, t)
     },
     run: (tx, {id}, input, {version}) => changeFinding(tx, id, {...input, version}),
@@ -265,7 +265,7 @@ async function loadFormWidgets(ctx: Ctx, {db, clock}: Deps, {engagementId, agenc
   const options = papers.map(({id, reference, title}) => ({value: id, label: `${reference} ${title}`}))
   const severities = await loadSeverityLevels(db, clock.today())
   return {
-    severity: {options: officeValueOptions(severities, severity)},
+    severity: {options: buildOfficeDefinedOptions(severities, severity)},
     seriousNotedOn: {
       shownIf: {field: 'severity', is: severities.filter((each) => isHighestSeverity(each, severities))},
     },

@@ -6,7 +6,7 @@ import {
   submitForApproval,
   withdrawReturnedRequest,
 } from '#services/approvals'
-import {archiveIssuedDocument, attachSignedOriginal, type OriginalInput} from '#services/documents'
+import {archiveIssuedDocument, attachSignedOriginal, type SignedOriginalScanInput} from '#services/documents'
 import {addDays, type Day} from '#thai'
 import {buildFieldError} from '#web/fields'
 import {lockEngagementForTeam, lockOpenEngagement} from '../../../fieldwork/engagement/engagement.actions.ts'
@@ -20,7 +20,7 @@ import {findingById, findings, listEngagementFindings} from '../finding.store.ts
 import {buildFindingEventSubject} from '../finding-authorship.ts'
 import {saveFollowUp} from '../follow-up/follow-up.actions.ts'
 import {findingResponses, listFindingResponses} from '../follow-up/follow-up.store.ts'
-import {validateRepeatCitation} from '../repeat.store.ts'
+import {validateEarlierFindingReference} from '../repeat.store.ts'
 import {isHighestSeverity, loadSeverityLevels} from '../severity.ts'
 import type {FindingEditionTable, FindingTable} from '../tables.ts'
 import type {FindingAmendmentInput} from './edition.fields.ts'
@@ -32,7 +32,7 @@ import {
   editionNeedsGovernor,
   type FindingWording,
   findAmendmentObstacle,
-  findingEditionMatter,
+  findingEditionApprovalKey,
   findingEditionSubject,
   isEditionInForce,
   isEditionPending,
@@ -93,7 +93,7 @@ export async function proposeFindingAmendment(tx: Tx, id: string, input: Finding
   const problems = [
     ...(Object.keys(changes).length === 0 ? [buildFieldError('reason', 'edition.problem.unchanged')] : []),
     ...(known.includes(wording.severity) ? [] : [buildFieldError('severity', 'form.choiceUnknown')]),
-    ...(await validateRepeatCitation(tx, finding, wording.repeatOf)),
+    ...(await validateEarlierFindingReference(tx, finding, wording.repeatOf)),
     ...('toReturn' in changes && (finding.returned ?? 0) > (wording.toReturn ?? 0)
       ? [buildFieldError('toReturn', 'finding.problem.returnedMore')]
       : []),
@@ -159,7 +159,12 @@ export async function issueFindingEdition(
   await archiveIssuedDocument(tx, deps, findingEditionLetter, id, {on: tx.today})
 }
 
-type Numbering = OriginalInput & {letter: string; signedOn?: Day | null; reason: string | null; version: number}
+type Numbering = SignedOriginalScanInput & {
+  letter: string
+  signedOn?: Day | null
+  reason: string | null
+  version: number
+}
 
 /**
  * Records the registry's number for the letter about an amendment or withdrawal. With a reason, corrects an existing
@@ -234,7 +239,7 @@ function drop(
 export async function submitFindingEdition(tx: Tx, deps: Deps, id: string, input: ApprovalRouting): Promise<string> {
   const {engagement, finding, edition} = await lockProposedEdition(tx, id, 'propose', null)
   if (!editionNeedsGovernor(engagement)) throw conflict('edition.problem.notForGovernor')
-  const decisionId = await submitForApproval(tx, deps, {matter: findingEditionMatter, subjectId: id, ...input})
+  const decisionId = await submitForApproval(tx, deps, {matter: findingEditionApprovalKey, subjectId: id, ...input})
   const extras = {unitId: finding.unitId, after: {decisionId}}
   await findingEditions.change(tx, edition, {state: 'with-governor'}, 'edition-sent-up', extras)
   return decisionId

@@ -1,6 +1,6 @@
 // The fields for proposing the amendment or withdrawal of an issued finding.
 import {field, type VersionedInput} from '#web'
-import {amountField, findingTitleField, repeatField, severityField} from '../finding.fields.ts'
+import {amountField, findingTitleField, repeatedFindingField, severityField} from '../finding.fields.ts'
 import {buildFieldsByName, findingTextParts} from '../finding.ts'
 import {amendableAmounts} from './edition.ts'
 
@@ -14,7 +14,7 @@ export const amendmentFields = {
   reason: editionReasonField,
   title: findingTitleField,
   severity: severityField,
-  repeatOf: repeatField,
+  repeatOf: repeatedFindingField,
   ...buildFieldsByName(findingTextParts, () => field.prose(8000)),
   owner: field.text(240),
   dueOn: field.plannedDay(),

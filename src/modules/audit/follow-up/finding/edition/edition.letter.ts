@@ -12,7 +12,7 @@ import type {Day} from '#thai'
 import {findChiefAuditorName} from '../../../chief-auditor.store.ts'
 import {formatAuditWorkPhrase} from '../../../fieldwork/engagement/engagement.ts'
 import {loadAuditeeAddressee, loadAuditLetterParties} from '../../../fieldwork/engagement/notice.page.ts'
-import {longDay} from '../finding.paper.ts'
+import {formatLongDateOrDash} from '../finding.paper.ts'
 import {findingById} from '../finding.store.ts'
 import {buildFindingEventSubject, requireFindingAuthor} from '../finding-authorship.ts'
 import {findingEditionById} from './edition.store.ts'
@@ -67,12 +67,12 @@ export const buildFindingEditionLetter = (signedOn: Day | null): DocumentTemplat
       required: {
         การแก้ไขหรือถอน: act,
         เหตุผลและรายละเอียด: editionBlocks(edition),
-        ...(isAmendment && {กำหนดชี้แจง: longDay(finding.answerDueOn)}),
+        ...(isAmendment && {กำหนดชี้แจง: formatLongDateOrDash(finding.answerDueOn)}),
       },
       optional: {
         หน่วยตรวจสอบ: names.unit,
         ข้อตรวจพบเดิม: about,
-        วันที่แจ้ง: longDay(finding.issuedOn),
+        วันที่แจ้ง: formatLongDateOrDash(finding.issuedOn),
         ผลการพิจารณา: who,
         ฉบับที่: String(edition.edition),
       },

@@ -1,12 +1,12 @@
 import {can, type Translate} from '#core'
 import {decisionStateBadge} from '#services/approvals'
 import {addDays} from '#thai'
-import {type Crumb, callout, fact, type PageReader, pageHead, type ShownForm} from '#web'
+import {type Crumb, callout, fact, type PageViewerContext, pageHead, type ShownForm} from '#web'
 import {isEngagementOver} from '../../../fieldwork/engagement/engagement.ts'
 import {
   findAvailableReviewMethod,
   listReviewMethodStatuses,
-  type ReviewParams,
+  type ReviewerEligibilityParams,
 } from '../../../fieldwork/programme/review-method.ts'
 import type {ApprovalRequestSummary} from '../../../paper-refs.ts'
 import type {EngagementTable} from '../../../tables.ts'
@@ -24,7 +24,7 @@ import {
   parseFindingEditionContent,
 } from './edition.ts'
 
-type Locale = Pick<PageReader, 'lang' | 't'>
+type Locale = Pick<PageViewerContext, 'lang' | 't'>
 
 const tones = {proposed: 'attention', 'with-governor': 'attention', issued: 'info', dropped: 'neutral'} as const
 
@@ -62,7 +62,7 @@ export function buildFindingEditionView(row: FindingEditionTable, {lang, t}: Loc
  */
 export function buildFindingEditionList(
   {finding, engagement, rows}: {finding: FindingTable; engagement: EngagementTable; rows: FindingEditionTable[]},
-  {ability, t}: PageReader,
+  {ability, t}: PageViewerContext,
 ) {
   const waiting = rows.find(isEditionPending)
   const why = findAmendmentObstacle(finding, engagement)
@@ -89,13 +89,13 @@ export type FindingEditionPageData = {
   finding: FindingTable
   engagement: EngagementTable
   above: Crumb[]
-  review: ReviewParams & {byHead: boolean}
+  review: ReviewerEligibilityParams & {byHead: boolean}
   accountId: string | null
   papers: ApprovalRequestSummary[]
 }
 
 /** Builds the auditors' page of an amendment or withdrawal, with the form by which its reviewer issues it. */
-export function findingEditionPage(read: FindingEditionPageData, {form, state}: ShownForm, reader: PageReader) {
+export function findingEditionPage(read: FindingEditionPageData, {form, state}: ShownForm, reader: PageViewerContext) {
   const {edition, finding, engagement, review: params} = read
   const {ability, t} = reader
   const path = findingEditionPath(edition.id)

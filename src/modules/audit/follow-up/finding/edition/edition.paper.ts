@@ -4,10 +4,10 @@ import {orNotFound} from '#lib'
 import {
   type ApprovalKind,
   assessDutyWaiverConflictOfInterest,
+  buildLabelledDocumentBlocks,
   createSubmittedNameLookup,
   type DocumentBlock,
   headingBlock,
-  labelledBlocks,
   textBlock,
 } from '#services/approvals'
 import {buildBodyFromStandardWording, type DocumentTemplate} from '#services/documents'
@@ -15,7 +15,7 @@ import {deputyApprovalRoute, governorApprovalRoute} from '../../../approval.ts'
 import {engagementById} from '../../../fieldwork/engagement/engagement.store.ts'
 import {loadAuditUnitNames} from '../../../planning/auditor/auditor.store.ts'
 import {listOrdersToAgency} from '../../auditee/notice.store.ts'
-import {longDay} from '../finding.paper.ts'
+import {formatLongDateOrDash} from '../finding.paper.ts'
 import {buildFindingEventSubject, requireFindingAuthor} from '../finding-authorship.ts'
 import type {FindingEditionTable} from '../tables.ts'
 import {applyFindingEditionOutcome, recordEditionLetterNumber, submitFindingEdition} from './edition.actions.ts'
@@ -39,7 +39,7 @@ function orderBlocks(orders: readonly {what: string}[], {kind}: FindingEditionTa
   const follows = kind === 'withdrawal' ? 'เป็นอันยุติ' : 'ให้ปฏิบัติตามข้อตรวจพบฉบับที่แก้ไข'
   return [
     headingBlock('ข้อสั่งการที่ให้ไว้แก่หน่วยรับตรวจ'),
-    ...orders.flatMap(({what}, at) => labelledBlocks(`${at + 1}.`, what)),
+    ...orders.flatMap(({what}, at) => buildLabelledDocumentBlocks(`${at + 1}.`, what)),
     textBlock(`เมื่ออนุมัติแล้ว ข้อสั่งการเฉพาะส่วนที่เกี่ยวกับข้อตรวจพบนี้${follows} ส่วนอื่นคงเดิม`),
   ]
 }
@@ -111,11 +111,18 @@ export const findingEditionApproval: ApprovalKind = {
         shipped: defaultWording,
         required: {
           การแก้ไขหรือถอน: act,
-          ข้อความที่แจ้งไว้: [...labelledBlocks('สภาพที่พบ', conditionFound), ...labelledBlocks('ข้อเสนอแนะ', recommendation)],
+          ข้อความที่แจ้งไว้: [
+            ...buildLabelledDocumentBlocks('สภาพที่พบ', conditionFound),
+            ...buildLabelledDocumentBlocks('ข้อเสนอแนะ', recommendation),
+          ],
           เหตุผลและรายละเอียด: editionBlocks(edition),
           ผลต่อข้อสั่งการ: orderBlocks(orders, edition),
         },
-        optional: {ข้อตรวจพบเดิม: about, หน่วยรับตรวจ: say(agencyId, agencyName), วันที่พิจารณา: longDay(decidedOn)},
+        optional: {
+          ข้อตรวจพบเดิม: about,
+          หน่วยรับตรวจ: say(agencyId, agencyName),
+          วันที่พิจารณา: formatLongDateOrDash(decidedOn),
+        },
       }),
     }
   },

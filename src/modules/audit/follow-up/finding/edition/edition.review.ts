@@ -4,7 +4,7 @@ import type {Reader} from '#core'
 import {readSetting} from '#services/settings'
 import type {Day} from '#thai'
 import {listAuditUnitSigners, listLinkedOfficialIds} from '../../../fieldwork/paper/signer.store.ts'
-import {isReviewer, type ReviewParams} from '../../../fieldwork/programme/review-method.ts'
+import {isReviewer, type ReviewerEligibilityParams} from '../../../fieldwork/programme/review-method.ts'
 import {listImpairments} from '../../../fieldwork/team/impairment.store.ts'
 import type {EngagementTable} from '../../../tables.ts'
 import type {FindingEditionTable} from '../tables.ts'
@@ -20,7 +20,7 @@ export async function loadEditionReviewParams(
   engagement: EngagementTable,
   {proposedBy, proposedOn}: FindingEditionTable,
   today: Day,
-): Promise<ReviewParams & {byHead: boolean}> {
+): Promise<ReviewerEligibilityParams & {byHead: boolean}> {
   const proposerIds = proposedBy === null ? [] : [proposedBy]
   const {signers: all} = await listAuditUnitSigners(db, engagement.unitId, today)
   const officials = all.flatMap(({officialId}) => officialId ?? [])

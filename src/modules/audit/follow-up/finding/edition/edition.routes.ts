@@ -20,7 +20,7 @@ import {
 } from '#web'
 import {engagementById} from '../../../fieldwork/engagement/engagement.store.ts'
 import {buildAuditApprovalRequestForm, listApprovalRequestSummaries} from '../../../paper-refs.ts'
-import {officeValueOptions} from '../finding.fields.ts'
+import {buildOfficeDefinedOptions} from '../finding.fields.ts'
 import {crumbsToFinding} from '../finding.page.ts'
 import {findInspectableFinding} from '../finding.store.ts'
 import {findingPath} from '../finding.ts'
@@ -38,7 +38,7 @@ import {findingEditionById, listFindingEditions} from './edition.store.ts'
 import {
   editionNeedsGovernor,
   findAmendmentObstacle,
-  findingEditionMatter,
+  findingEditionApprovalKey,
   findingEditionPath,
   findingEditionSubject,
   isEditionInForce,
@@ -109,7 +109,7 @@ export function findingEditionRoutes(router: Routes, deps: Deps): void {
     ...openTo('propose', isEditionProposed),
     ...buildAuditApprovalRequestForm(
       findingEditionApproval,
-      requestDocumentName(findingEditionMatter),
+      requestDocumentName(findingEditionApprovalKey),
       ({edition}: LoadedEdition, t) => formatFindingEditionName(edition, t),
     ),
     run: (tx, {edition}, input) => act.submitFindingEdition(tx, deps, edition.id, input),
@@ -177,7 +177,7 @@ function newEditionRoutes(router: Routes, deps: Deps): void {
     fields: amendmentFields,
     widgets: async ({severity, ...finding}, _, {state}) => ({
       repeatOf: await repeatFindingWidget(deps.db, state.caller.ability, finding),
-      severity: {options: officeValueOptions(await loadSeverityLevels(deps.db, deps.clock.today()), severity)},
+      severity: {options: buildOfficeDefinedOptions(await loadSeverityLevels(deps.db, deps.clock.today()), severity)},
     }),
     values: (finding) => finding,
     async suggest(finding, ctx) {

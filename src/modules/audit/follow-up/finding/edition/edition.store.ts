@@ -32,7 +32,7 @@ export const listIssuedFindingEditions = (db: Reader, engagementId: string) =>
     .execute()
 
 /** Builds a subquery for the ids of the amendments and withdrawals whose findings the user may inspect. */
-export const inspectedEditionIds = (db: Reader, ability: Ability) =>
+export const selectInspectableEditionIds = (db: Reader, ability: Ability) =>
   db
     .selectFrom('findingEdition')
     .innerJoin('finding', 'finding.id', 'findingEdition.findingId')

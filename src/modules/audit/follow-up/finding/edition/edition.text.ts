@@ -1,9 +1,9 @@
 // Formats the amendments and withdrawals of findings, for pages and, in Thai, for documents.
 
 import {type Translate, translator} from '#core'
-import {type DocumentBlock, headingBlock, labelledBlocks, textBlock} from '#services/approvals'
+import {buildLabelledDocumentBlocks, type DocumentBlock, headingBlock, textBlock} from '#services/approvals'
 import {formatBaht, formatDay, type Lang, parseTextIntoBlocks} from '#thai'
-import {longDay} from '../finding.paper.ts'
+import {formatLongDateOrDash} from '../finding.paper.ts'
 import type {FindingEditionTable} from '../tables.ts'
 import type {IssuedEdition} from './edition.store.ts'
 import {
@@ -46,8 +46,8 @@ export const editionBlocks = (edition: FindingEditionTable): DocumentBlock[] => 
   ...parseTextIntoBlocks(edition.reason),
   ...describeAmendmentChanges(edition, 'th').flatMap(({label, before, after}) => [
     headingBlock(label),
-    ...labelledBlocks('เดิม', before),
-    ...labelledBlocks('แก้ไขเป็น', after),
+    ...buildLabelledDocumentBlocks('เดิม', before),
+    ...buildLabelledDocumentBlocks('แก้ไขเป็น', after),
   ]),
 ]
 
@@ -61,7 +61,7 @@ const disclosureBlocks = ({way, seriousReportedOn, seriousLetter, endedOn}: Issu
     ? [textBlock('ผู้เสนอทบทวนซ้ำด้วยตนเองหลังเว้นระยะเวลา เนื่องจากไม่มีผู้ตรวจสอบภายในคนอื่นที่สอบทานได้')]
     : []),
   ...(seriousReportedOn !== null && seriousReportedOn <= (endedOn ?? '')
-    ? [textBlock(`ข้อตรวจพบนี้เคยรายงานด่วนตามหนังสือที่ ${seriousLetter} ลงวันที่ ${longDay(seriousReportedOn)}`)]
+    ? [textBlock(`ข้อตรวจพบนี้เคยรายงานด่วนตามหนังสือที่ ${seriousLetter} ลงวันที่ ${formatLongDateOrDash(seriousReportedOn)}`)]
     : []),
 ]
 
@@ -71,8 +71,8 @@ export const findingAmendmentBlocks = (issued: readonly IssuedEdition[], finding
     .filter((each) => each.findingId === findingId && each.kind === 'amendment')
     .flatMap((each) => {
       const parts = describeAmendmentChanges(each, 'th').map(({label}) => label)
-      const what = `แก้ไขเพิ่มเติมเป็นฉบับที่ ${each.edition} เมื่อวันที่ ${longDay(each.endedOn)} (${parts.join(', ')})`
-      return [textBlock(what), ...labelledBlocks('เหตุผล', each.reason), ...disclosureBlocks(each)]
+      const what = `แก้ไขเพิ่มเติมเป็นฉบับที่ ${each.edition} เมื่อวันที่ ${formatLongDateOrDash(each.endedOn)} (${parts.join(', ')})`
+      return [textBlock(what), ...buildLabelledDocumentBlocks('เหตุผล', each.reason), ...disclosureBlocks(each)]
     })
 
 /**
@@ -83,8 +83,8 @@ export function withdrawnFindingBlocks(issued: readonly IssuedEdition[]): Docume
   const blocks = issued
     .filter(({kind}) => kind === 'withdrawal')
     .flatMap((each) => [
-      textBlock(`ข้อตรวจพบที่ ${each.number} ${each.title} ถอนเมื่อวันที่ ${longDay(each.endedOn)}`),
-      ...labelledBlocks('เหตุผล', each.reason),
+      textBlock(`ข้อตรวจพบที่ ${each.number} ${each.title} ถอนเมื่อวันที่ ${formatLongDateOrDash(each.endedOn)}`),
+      ...buildLabelledDocumentBlocks('เหตุผล', each.reason),
       ...disclosureBlocks(each),
     ])
   return blocks.length === 0 ? [] : [headingBlock('ข้อตรวจพบที่ถอนภายหลังส่งร่างรายงาน'), ...blocks]

@@ -1,13 +1,13 @@
 // A revision (stored as an 'edition') of a finding that was already issued to the agency: an amendment or a withdrawal,
 // with its reason.
-import {type AcceptedBy, frozenJsonReader, type Message} from '#lib'
+import {type AssertSchemaAccepts, createImmutableJsonReader, type Message} from '#lib'
 import type {EngagementTable} from '../../../tables.ts'
 import {displayedFindingParts, findingsPath} from '../finding.ts'
 import {isFindingInFollowUp} from '../follow-up/follow-up.ts'
 import type {FindingEditionTable, FindingTable} from '../tables.ts'
 import {editionContentSchema} from './edition-content.schema.ts'
 
-export const findingEditionMatter = 'finding-edition'
+export const findingEditionApprovalKey = 'finding-edition'
 export const findingEditionSubject = 'FindingEdition'
 export const findingEditionPath = (id: string): string => `${findingsPath}/editions/${id}`
 
@@ -32,8 +32,11 @@ export type FindingWording = Pick<FindingTable, AmendablePart>
 /** The content of an amendment: the finding's complete previous version (`was`) and the changed fields. */
 export type FindingEditionContent = {was: FindingWording; changes: Partial<FindingWording>}
 
-type ReadEditionContent = (json: string) => AcceptedBy<typeof editionContentSchema, FindingEditionContent>
-export const readEditionContent = frozenJsonReader('edition content', editionContentSchema) as ReadEditionContent
+type ReadEditionContent = (json: string) => AssertSchemaAccepts<typeof editionContentSchema, FindingEditionContent>
+export const readEditionContent = createImmutableJsonReader(
+  'edition content',
+  editionContentSchema,
+) as ReadEditionContent
 
 export const parseFindingEditionContent = ({content}: Pick<FindingEditionTable, 'content'>): FindingEditionContent =>
   readEditionContent(content)

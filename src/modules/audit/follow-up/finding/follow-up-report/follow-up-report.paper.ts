@@ -2,10 +2,10 @@
 
 import {translator} from '#core'
 import {
+  buildLabelledDocumentBlocks,
   type DocumentBlock,
   documentCell,
   headingBlock,
-  labelledBlocks,
   numericCell,
   textBlock,
 } from '#services/approvals'
@@ -153,11 +153,14 @@ function progressBlocks(findings: readonly ReportedFinding[], of: ReportScope): 
     },
     ...findings.flatMap((row, at) => [
       headingBlock(`${numberOf(row, at)}. ${row.title}`),
-      ...labelledBlocks('ข้อเสนอแนะ', row.recommendation),
-      ...labelledBlocks('ผลการติดตามล่าสุด', row.lastWords ?? 'ยังไม่มีบันทึก'),
+      ...buildLabelledDocumentBlocks('ข้อเสนอแนะ', row.recommendation),
+      ...buildLabelledDocumentBlocks('ผลการติดตามล่าสุด', row.lastWords ?? 'ยังไม่มีบันทึก'),
       // State the source of the latest update, so that an agency's own claim is not mistaken for the auditors' result.
-      ...labelledBlocks('ที่มา', row.lastKind && `${t(`followUp.kind.${row.lastKind}`)} เมื่อวันที่ ${short(row.lastOn)}`),
-      ...labelledBlocks('หนังสือตอบ', buildExternalReplyBadge(row, undefined, of.day, t)?.label ?? null),
+      ...buildLabelledDocumentBlocks(
+        'ที่มา',
+        row.lastKind && `${t(`followUp.kind.${row.lastKind}`)} เมื่อวันที่ ${short(row.lastOn)}`,
+      ),
+      ...buildLabelledDocumentBlocks('หนังสือตอบ', buildExternalReplyBadge(row, undefined, of.day, t)?.label ?? null),
     ]),
   ]
 }
@@ -165,7 +168,7 @@ function progressBlocks(findings: readonly ReportedFinding[], of: ReportScope): 
 function withdrawnBlocks(withdrawn: readonly WithdrawnFinding[]): DocumentBlock[] {
   const blocks = withdrawn.flatMap(({number, title, agencyName, endedOn, reason}) => [
     textBlock(`ข้อตรวจพบที่ ${number} ${title} (${agencyName}) ถอนเมื่อวันที่ ${short(endedOn)}`),
-    ...labelledBlocks('เหตุผล', reason),
+    ...buildLabelledDocumentBlocks('เหตุผล', reason),
   ])
   return blocks.length === 0 ? [] : [headingBlock('ข้อตรวจพบที่ถอนแล้ว ไม่ต้องติดตามต่อ'), ...blocks]
 }

@@ -14,7 +14,7 @@ import {
   show,
 } from '#web'
 import {buildFieldError} from '#web/fields'
-import {visibleEngagement} from '../../../fieldwork/engagement/engagement.store.ts'
+import {findVisibleEngagement} from '../../../fieldwork/engagement/engagement.store.ts'
 import {engagementPath} from '../../../fieldwork/engagement/engagement.ts'
 import {requireOwnAuditUnit} from '../../../own-unit.ts'
 import {listInspectableAuditUnitIds} from '../board/board.store.ts'
@@ -34,7 +34,7 @@ export function followUpReportRoutes(router: Routes, deps: Deps): void {
 
 async function showEngagement(ctx: Ctx, deps: Deps): Promise<void> {
   const id = String(ctx.params.id)
-  const row = idPattern.test(id) ? await visibleEngagement(deps.db, ctx.state.caller.ability, id) : undefined
+  const row = idPattern.test(id) ? await findVisibleEngagement(deps.db, ctx.state.caller.ability, id) : undefined
   const units = await listInspectableAuditUnitIds(deps.db, ctx.state.caller.ability)
   if (!row || !units.includes(row.unitId)) throw notFound()
   await showIssuedDocument(ctx, deps, engagementFollowUpMemo, id)

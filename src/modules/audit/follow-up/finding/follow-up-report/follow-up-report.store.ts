@@ -2,8 +2,8 @@ import {sql} from 'kysely'
 import type {Reader} from '#core'
 import {addDays, type Day} from '#thai'
 import {agencyColumns, withAgencyName} from '../../../agency.store.ts'
-import {balanceColumns, initialRepaidAmountSql, tortRecoveredSql} from '../finding.store.ts'
-import {followUpNotWithdrawn} from '../follow-up/follow-up.store.ts'
+import {balanceColumns, initialRepaidAmountSql, sumTortPaymentsSql} from '../finding.store.ts'
+import {followUpNotWithdrawnCondition} from '../follow-up/follow-up.store.ts'
 import {openFindingStates, setsDueDay} from '../follow-up/follow-up.ts'
 import {listRepliesToExternalAuditor} from '../others/others.store.ts'
 import {findingSnapshotOnDate, loadFollowUpStepsByFinding} from '../rule-subject/rule-subject.store.ts'
@@ -45,7 +45,7 @@ export async function listFollowUpReportFindings(db: Reader, of: Scope, day: Day
             'ordered',
             'order-lifted',
           ])
-          .where(followUpNotWithdrawn)
+          .where(followUpNotWithdrawnCondition)
           .where('followUp.onDay', '<=', day)
           .orderBy('followUp.onDay', 'desc')
           .orderBy('followUp.id', 'desc')
@@ -55,7 +55,7 @@ export async function listFollowUpReportFindings(db: Reader, of: Scope, day: Day
     .select(['latest.words as lastWords', 'latest.kind as lastKind', 'latest.onDay as lastOn'])
     .select([
       ...balanceColumns(day),
-      tortRecoveredSql(dayBeforePeriod).as('recoveredBefore'),
+      sumTortPaymentsSql(dayBeforePeriod).as('recoveredBefore'),
       initialRepaidAmountSql.as('atIssue'),
     ])
     .where('finding.issuedOn', 'is not', null)

@@ -3,12 +3,12 @@ import type {Deps} from '#core'
 import {pluckIds} from '#lib'
 import {listFileViewsByRecord} from '#services/files'
 import {formatDay} from '#thai'
-import {fact, type PageReader} from '#web'
+import {fact, type PageViewerContext} from '#web'
 import {isResponseConfirmed, responseFilesSubject} from '../answer/answer.ts'
 import {type FollowUpFindingRow, listEffectiveFollowUps, listFindingResponses} from './follow-up.store.ts'
-import {progressFilesSubject, verificationFilesSubject} from './follow-up.ts'
+import {progressReportFilesSubject, verificationFilesSubject} from './follow-up.ts'
 
-type Reader = Pick<PageReader, 'lang' | 't'>
+type Reader = Pick<PageViewerContext, 'lang' | 't'>
 
 const longDay = (day: string | null | undefined, {lang}: Reader) => (day ? formatDay(day, lang, 'long') : null)
 
@@ -27,14 +27,14 @@ export async function loadExtensionRequestSummary({db}: Deps, finding: FollowUpF
 }
 
 /** Returns the recommendation, the agency's last report and the files that it has sent since the last reopening. */
-export async function verificationSummary(deps: Deps, finding: FollowUpFindingRow, reader: Reader) {
+export async function loadFindingVerificationSummary(deps: Deps, finding: FollowUpFindingRow, reader: Reader) {
   const {t} = reader
   const steps = await listEffectiveFollowUps(deps.db, finding.id)
   const reopenedAt = steps.findLastIndex(({kind}) => kind === 'reopened')
   const reports = steps.slice(reopenedAt + 1).filter(({kind}) => kind === 'progress')
   const responses = reopenedAt < 0 ? (await listFindingResponses(deps.db, finding.id)).filter(isResponseConfirmed) : []
   const files = [
-    ...(await listFileViewsByRecord(deps, progressFilesSubject, pluckIds(reports), t)).values(),
+    ...(await listFileViewsByRecord(deps, progressReportFilesSubject, pluckIds(reports), t)).values(),
     ...(await listFileViewsByRecord(deps, responseFilesSubject, pluckIds(responses), t)).values(),
   ]
   const last = reports.at(-1)

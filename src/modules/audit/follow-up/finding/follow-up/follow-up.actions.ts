@@ -7,7 +7,7 @@ import {engagements} from '../../../fieldwork/engagement/engagement.store.ts'
 import {buildAccountWithoutOfficialError} from '../../../set-up.ts'
 import {ensureTortCase} from '../../tort/tort.actions.ts'
 import {assertRepaymentWithinDebt, calculateFindingBalance, owesAfterClosure} from '../balance.ts'
-import {assertNotBarredFromFinding, listBarringImpairments} from '../barring-impairments.ts'
+import {assertNotBarredFromFinding, listDisqualifyingAuditorImpairments} from '../barring-impairments.ts'
 import {withDebtIncreaseAlert} from '../debt.actions.ts'
 import {listFindingEditions} from '../edition/edition.store.ts'
 import {isEditionPending} from '../edition/edition.ts'
@@ -171,12 +171,12 @@ export async function decideFindingExtension(tx: Tx, id: string, input: Extensio
  * otherwise impaired, may not.
  * @throws Refusal forbidden
  */
-export async function assertUnbiased(tx: Tx, finding: FindingTable): Promise<void> {
+export async function assertAuditorIndependentOfFinding(tx: Tx, finding: FindingTable): Promise<void> {
   const {kind, officialId} = tx.actor
   if (kind === 'account' && officialId === null)
     throw buildAccountWithoutOfficialError('followUp.problem.unknownOfficial')
   if (officialId === null) return
-  const [bar] = await listBarringImpairments(tx.db, finding, officialId, tx.today)
+  const [bar] = await listDisqualifyingAuditorImpairments(tx.db, finding, officialId, tx.today)
   if (bar) throw forbidden('followUp.problem.barred', {what: bar.what})
 }
 
@@ -195,7 +195,7 @@ export async function verifyFinding(
   const finding = await lockFindingForFollowUp(tx, id, 'verify', version)
   assertFindingInFollowUp(finding)
   assertNotAwaitingResponse(finding, tx.today)
-  await assertUnbiased(tx, finding)
+  await assertAuditorIndependentOfFinding(tx, finding)
   assertDay(finding, step.onDay, tx.today)
   const verified = outcome === 'verified'
   const day = (await listFindingFollowUps(tx.db, id)).findLast(restartsCorrectiveAction)?.onDay ?? ''
@@ -239,7 +239,7 @@ export async function closeFinding(
   assertNotAwaitingResponse(finding, tx.today)
   if (finding.verifiedOn === null) throw conflict('followUp.problem.notVerified')
   if ((await listFindingEditions(tx.db, id)).some(isEditionPending)) throw conflict('edition.problem.waiting')
-  await assertUnbiased(tx, finding)
+  await assertAuditorIndependentOfFinding(tx, finding)
   const amount = calculateFindingBalance(finding).outstanding ?? 0
   if (amount > 0 && !unreturnedReason) throw invalidField('unreturnedReason', 'followUp.problem.unreturned', {amount})
   const closedOn = onDay ?? tx.today

@@ -1,7 +1,7 @@
 // The fields of the forms that follow up a finding.
 
 import {buildAcceptAttribute} from '#lib/file-kinds'
-import {dutyRoundField} from '#modules/compliance'
+import {recurringDutyRoundField} from '#modules/compliance'
 import type {Day} from '#thai'
 import {field, type VersionedInput} from '#web'
 import {calculateFindingBalance, type FindingRepayment} from '../balance.ts'
@@ -18,7 +18,7 @@ const returned = field.money(
 
 export const followUpFields = {
   onDay,
-  roundCountsFrom: dutyRoundField,
+  roundCountsFrom: recurringDutyRoundField,
   words: followUpTextField('follow-ups', 8000),
   returned,
 }

@@ -2,7 +2,7 @@ import {type Action, type Caller, can, type Deps, type Module, type Translate, t
 import type {Message} from '#lib'
 import {type FileView, listFileViewsByRecord} from '#services/files'
 import {formatDay} from '#thai'
-import {fact, type PageReader, type Panel} from '#web'
+import {fact, type PageViewerContext, type Panel} from '#web'
 import {buildResponseView} from '../answer/answer.page.ts'
 import {canReplyToResponse, isResponseConfirmed, responseFilesSubject} from '../answer/answer.ts'
 import {owesAfterClosure} from '../balance.ts'
@@ -22,11 +22,11 @@ import {
   isCorrectiveActionUnderWay,
   isFindingInFollowUp,
   isGovernorOrderEntry,
-  progressFilesSubject,
+  progressReportFilesSubject,
   verificationFilesSubject,
 } from './follow-up.ts'
 
-export const followUpView = 'audit/follow-up/_panel'
+export const followUpPanelTemplateName = 'audit/follow-up/_panel'
 
 type FollowUpPageData = {
   finding: FollowUpFindingRow
@@ -36,7 +36,10 @@ type FollowUpPageData = {
 }
 
 /** The agency's answer, the history of the follow-up, and what this reader can do next. */
-function followUpPanel({finding, responses, steps, files}: FollowUpPageData, {ability, lang, today, t}: PageReader) {
+function followUpPanel(
+  {finding, responses, steps, files}: FollowUpPageData,
+  {ability, lang, today, t}: PageViewerContext,
+) {
   const path = findingPath(finding.id)
   const open = isFindingInFollowUp(finding)
   const linkTo = (action: Action<'Finding'>, end: string, holds: boolean) =>
@@ -132,7 +135,7 @@ async function loadFollowUpPanel(
   deps: Deps,
   {ability}: Pick<Caller, 'ability'>,
   id: string,
-  lang: PageReader['lang'],
+  lang: PageViewerContext['lang'],
 ): Promise<Panel | null> {
   const {db, clock} = deps
   const finding = await findPermittedFinding(db, ability, 'inspect', id)
@@ -144,11 +147,11 @@ async function loadFollowUpPanel(
   const answered = responses.filter(isResponseConfirmed).map((row) => row.id)
   const files = new Map([
     ...(await listFileViewsByRecord(deps, responseFilesSubject, answered, t)),
-    ...(await listFileViewsByRecord(deps, progressFilesSubject, ids, t)),
+    ...(await listFileViewsByRecord(deps, progressReportFilesSubject, ids, t)),
     ...(await listFileViewsByRecord(deps, verificationFilesSubject, ids, t)),
   ])
   const read = {finding, responses, steps, files}
-  return {view: followUpView, model: followUpPanel(read, {ability, lang, today: clock.today(), t})}
+  return {view: followUpPanelTemplateName, model: followUpPanel(read, {ability, lang, today: clock.today(), t})}
 }
 
 /** The panel on the page of every issued finding. */

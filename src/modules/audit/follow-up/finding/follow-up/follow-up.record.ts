@@ -2,13 +2,13 @@ import {canSome, type RecordKind} from '#core'
 import {agencyFindingPath} from '../../auditee/notice.ts'
 import {selectReadableResponseIds} from '../answer/answer.store.ts'
 import {responseFilesSubject} from '../answer/answer.ts'
-import {inspectedEditionIds} from '../edition/edition.store.ts'
+import {selectInspectableEditionIds} from '../edition/edition.store.ts'
 import {findingEditionPath, findingEditionSubject} from '../edition/edition.ts'
 import {findings} from '../finding.store.ts'
 import {selectVisibleExternalReplyIds} from '../others/others.store.ts'
 import {externalReplyFileSubject} from '../others/others.ts'
-import {answerableFindingIds, followUpIds} from './follow-up.store.ts'
-import {agencyFindingSubject, progressFilesSubject, verificationFilesSubject} from './follow-up.ts'
+import {answerableFindingIds, selectPermittedFollowUpIds} from './follow-up.store.ts'
+import {agencyFindingSubject, progressReportFilesSubject, verificationFilesSubject} from './follow-up.ts'
 
 /**
  * The record types of the follow-up, and who may read each. An agency's progress files are open to the agency and the
@@ -23,7 +23,8 @@ export const followUpRecords: Record<string, RecordKind> = {
   },
   [findingEditionSubject]: {
     label: 'edition.one',
-    readable: (db, ability) => (canSome(ability, 'inspect', 'Finding') ? inspectedEditionIds(db, ability) : null),
+    readable: (db, ability) =>
+      canSome(ability, 'inspect', 'Finding') ? selectInspectableEditionIds(db, ability) : null,
     href: findingEditionPath,
   },
   [responseFilesSubject]: {
@@ -31,10 +32,12 @@ export const followUpRecords: Record<string, RecordKind> = {
     readable: (db, ability) => (canSome(ability, 'read', 'Finding') ? selectReadableResponseIds(db, ability) : null),
     confidential: true,
   },
-  [progressFilesSubject]: {
+  [progressReportFilesSubject]: {
     label: 'followUp.record.agency',
     readable: (db, ability) =>
-      canSome(ability, 'read', 'Finding') ? followUpIds(db, ability, 'read', ['progress', 'extension-asked']) : null,
+      canSome(ability, 'read', 'Finding')
+        ? selectPermittedFollowUpIds(db, ability, 'read', ['progress', 'extension-asked'])
+        : null,
     confidential: true,
   },
   [externalReplyFileSubject]: {
@@ -45,7 +48,7 @@ export const followUpRecords: Record<string, RecordKind> = {
   [verificationFilesSubject]: {
     label: 'followUp.record.auditor',
     readable: (db, ability) =>
-      canSome(ability, 'inspect', 'Finding') ? followUpIds(db, ability, 'inspect', null) : null,
+      canSome(ability, 'inspect', 'Finding') ? selectPermittedFollowUpIds(db, ability, 'inspect', null) : null,
     confidential: true,
   },
 }

@@ -1,16 +1,16 @@
 import {type Action, can, type Deps, type Reader} from '#core'
 import {conflict, forbidden, orNotFound, Refusal} from '#lib'
-import {buildDutyRoundSelect, preselectDutyRoundFromQuery} from '#modules/compliance'
+import {buildUnfulfilledDutyRoundDropdown, preselectDutyRoundFromQuery} from '#modules/compliance'
 import {
   type Ctx,
   correctionReason,
+  createChildEntryLoader,
   field,
   formGroup,
   getPageReader,
   idParam,
   loadById,
-  loadEntry,
-  type PageReader,
+  type PageViewerContext,
   type Routes,
   type ShownForm,
   withdrawalForm,
@@ -20,10 +20,10 @@ import {buildMistakenFileRemovalForm} from '../../../wrong-files-form.ts'
 import {owesAfterClosure} from '../balance.ts'
 import {findingById, findings} from '../finding.store.ts'
 import {findingPath} from '../finding.ts'
-import {crumbsFromBoard} from '../finding-forms.ts'
+import {buildFindingFormCrumbs} from '../finding-forms.ts'
 import {loadFindingDutyPeriods} from '../rule-subject/rule-subject.rounds.ts'
 import type {FindingTable} from '../tables.ts'
-import {closureSummary, loadExtensionRequestSummary, verificationSummary} from './decision.page.ts'
+import {closureSummary, loadExtensionRequestSummary, loadFindingVerificationSummary} from './decision.page.ts'
 import {
   assertFindingInFollowUp,
   closeFinding,
@@ -52,14 +52,14 @@ import {
   findLatestRepaymentAndDueDateEntries,
   followUpWithdrawalPermissions,
 } from './follow-up.ts'
-import {filesFromAgency, followUpWithdrawal, removeAgencyFiles} from './withdrawal.actions.ts'
+import {followUpWithdrawal, listFindingFilesFromAgency, removeAgencyFiles} from './withdrawal.actions.ts'
 
 const returnedIfOwed = ({toReturn}: FollowUpFindingRow) => (toReturn === null ? {returned: null} : {})
 
 /** What auditors can do about an issued finding, each on its own page. */
 export function followUpRoutes(router: Routes, deps: Deps): void {
   followUpWithdrawalRoutes(router, deps)
-  const form = formGroup<FollowUpFindingRow>(router, deps, {messages: 'followUp', above: crumbsFromBoard})
+  const form = formGroup<FollowUpFindingRow>(router, deps, {messages: 'followUp', above: buildFindingFormCrumbs})
   const step = (name: string, action: Action<'Finding'>) => ({
     path: `${findingPath(':id')}/${name}`,
     async load(ctx: Ctx) {
@@ -73,7 +73,9 @@ export function followUpRoutes(router: Routes, deps: Deps): void {
     lead: ({title, agencyName}: FollowUpFindingRow) => ({title, agency: agencyName}),
   })
   /** Returns form options that show a summary of the matter to decide above the form. */
-  const withSummary = (summaryOf: (deps: Deps, row: FollowUpFindingRow, reader: PageReader) => Promise<object>) => ({
+  const withSummary = (
+    summaryOf: (deps: Deps, row: FollowUpFindingRow, reader: PageViewerContext) => Promise<object>,
+  ) => ({
     view: 'audit/follow-up/decision',
     model: async (row: FollowUpFindingRow, {page}: ShownForm, ctx: Ctx) => ({
       ...(await page()),
@@ -93,7 +95,7 @@ export function followUpRoutes(router: Routes, deps: Deps): void {
     fields: followUpFields,
     widgets: async (row, t) => ({
       ...returnedIfOwed(row),
-      ...buildDutyRoundSelect(await loadFindingDutyPeriods(deps, row, 'followUp'), t),
+      ...buildUnfulfilledDutyRoundDropdown(await loadFindingDutyPeriods(deps, row, 'followUp'), t),
     }),
     suggest: async (row, ctx) => preselectDutyRoundFromQuery(await loadFindingDutyPeriods(deps, row, 'followUp'), ctx),
     run: (tx, {id}, input, {version}) => recordFollowUp(tx, id, {...input, version}),
@@ -116,7 +118,7 @@ export function followUpRoutes(router: Routes, deps: Deps): void {
   })
   form('verification', {
     ...step('verification', 'verify'),
-    ...withSummary(verificationSummary),
+    ...withSummary(loadFindingVerificationSummary),
     requireOpen: requireHeard,
     fields: verificationFields,
     widgets: async (row) => ({
@@ -163,16 +165,16 @@ const withdrawableSteps = async (db: Reader, findingId: string) =>
   (await listEffectiveFollowUps(db, findingId)).filter(({kind}) => kind in followUpWithdrawalPermissions)
 
 function followUpWithdrawalRoutes(router: Routes, deps: Deps): void {
-  const form = formGroup<FindingTable>(router, deps, {messages: 'auditCorrection', above: crumbsFromBoard})
+  const form = formGroup<FindingTable>(router, deps, {messages: 'auditCorrection', above: buildFindingFormCrumbs})
   const followable = loadById(deps, findings, 'follow-up')
   form('files', {
     path: `${findingPath(':id')}/agency-files/removal`,
     load: followable,
-    ...buildMistakenFileRemovalForm(({id}: FindingTable) => filesFromAgency(deps.db, id)),
+    ...buildMistakenFileRemovalForm(({id}: FindingTable) => listFindingFilesFromAgency(deps.db, id)),
     version: (row) => row.version,
     run: (tx, {id}, input, {version}) => removeAgencyFiles(tx, id, input, version),
   })
-  const loadStep = loadEntry(deps, followable, withdrawableSteps, 'step')
+  const loadStep = createChildEntryLoader(deps, followable, withdrawableSteps, 'step')
   form('withdrawal', {
     path: `${findingPath(':id')}/follow-ups/:step/mistake`,
     load: loadStep,

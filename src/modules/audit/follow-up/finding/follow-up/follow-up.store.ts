@@ -7,7 +7,7 @@ import type {EngagementTable} from '../../../fieldwork/engagement/tables.ts'
 import {isResponseConfirmed, responseFilesSubject} from '../answer/answer.ts'
 import {balanceColumns} from '../finding.store.ts'
 import type {FindingResponseTable, FindingTable, FollowUpKind, FollowUpTable} from '../tables.ts'
-import {progressFilesSubject} from './follow-up.ts'
+import {progressReportFilesSubject} from './follow-up.ts'
 
 export const followUps = withEvents('followUp', {
   subject: 'Finding',
@@ -71,7 +71,7 @@ export async function findPermittedFinding(
 }
 
 /** The condition on `followUp` that leaves out steps which were withdrawn as mistakes. */
-export const followUpNotWithdrawn = sql<boolean>`not exists (select 1 from follow_up later
+export const followUpNotWithdrawnCondition = sql<boolean>`not exists (select 1 from follow_up later
   where later.finding_id = follow_up.finding_id and later.withdraws_id = follow_up.id)`
 
 /** The history of a finding, the oldest step first. */
@@ -79,19 +79,19 @@ export const listFindingFollowUps = (db: Reader, findingId: string): Promise<Fol
   db
     .selectFrom('followUp')
     .selectAll()
-    .where(followUpNotWithdrawn)
+    .where(followUpNotWithdrawnCondition)
     .where('findingId', '=', findingId)
     .orderBy('id')
     .execute()
 
 export const listEffectiveFollowUps = async (db: Reader, id: string) =>
-  withoutWithdrawals(await listFindingFollowUps(db, id))
+  omitWithdrawnFollowUpSteps(await listFindingFollowUps(db, id))
 
 /**
  * Removes withdrawal entries from a list of follow-up steps. A 'progress-withdrawn' entry also removes the last
  * progress report before it.
  */
-export function withoutWithdrawals<Step extends Pick<FollowUpTable, 'kind'>>(all: readonly Step[]): Step[] {
+export function omitWithdrawnFollowUpSteps<Step extends Pick<FollowUpTable, 'kind'>>(all: readonly Step[]): Step[] {
   const steps: Step[] = []
   for (const step of all)
     if (step.kind === 'progress-withdrawn') steps.splice(steps.map(({kind}) => kind).lastIndexOf('progress'), 1)
@@ -104,7 +104,7 @@ export async function hasAgencyEvidence(db: Reader, findingId: string): Promise<
   const rows = await listFindingFollowUps(db, findingId)
   const since = rows.findLastIndex(({kind}) => kind === 'reopened')
   const progressReports = rows.slice(since + 1).filter(({kind}) => kind === 'progress')
-  const files = await filesOfRecords(db, progressFilesSubject, pluckIds(progressReports))
+  const files = await filesOfRecords(db, progressReportFilesSubject, pluckIds(progressReports))
   if (files.length > 0 || since >= 0) return files.length > 0
   const responseIds = (await listFindingResponses(db, findingId)).filter(isResponseConfirmed).map(({id}) => id)
   return (await filesOfRecords(db, responseFilesSubject, responseIds)).length > 0
@@ -118,7 +118,7 @@ export const listFindingResponses = (db: Reader, findingId: string): Promise<Fin
  * Builds a subquery for the ids of follow-up steps on findings for which the user has the permission `action`. `kinds`
  * limits the types of step, unless it is null.
  */
-export const followUpIds = (
+export const selectPermittedFollowUpIds = (
   db: Reader,
   ability: Ability,
   action: 'inspect' | 'read',

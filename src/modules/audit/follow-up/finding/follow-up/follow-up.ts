@@ -43,17 +43,17 @@ export function awaitingResponseMessage(
 export const awaitsVerification = (finding: Pick<FindingTable, 'state' | 'doneReportedOn' | 'verifiedOn'>): boolean =>
   isFindingInFollowUp(finding) && finding.doneReportedOn !== null && finding.verifiedOn === null
 
-export type Completion = Pick<FindingTable, 'doneReportedOn' | 'verifiedOn'>
+export type FindingCompletionDates = Pick<FindingTable, 'doneReportedOn' | 'verifiedOn'>
 
 /**
  * Whether an open finding still awaits the agency's corrective action. Only then can the agency be overdue, because
  * verifying and closing are the audit unit's tasks.
  */
-export const awaitsCorrectiveAction = (finding: Completion & Pick<FindingTable, 'state'>): boolean =>
+export const awaitsCorrectiveAction = (finding: FindingCompletionDates & Pick<FindingTable, 'state'>): boolean =>
   isFindingInFollowUp(finding) && finding.doneReportedOn === null && finding.verifiedOn === null
 
 /** The SQL condition that an open finding's corrective action is neither reported complete nor verified. */
-export const notCompletedSql = 'done_reported_on is null and verified_on is null'
+export const correctiveActionIncompleteSql = 'done_reported_on is null and verified_on is null'
 
 export const earliestKnownDate = (...days: (Day | null)[]): Day | null => days.filter(Boolean).sort()[0] ?? null
 
@@ -83,7 +83,7 @@ export const cancelsReportedCompletion = (step: Step): boolean =>
  * Derives from the follow-up steps the dates on which completion was reported and verified. Repeating a report or
  * verification does not move these dates later.
  */
-export function deriveCompletionDates(steps: readonly Step[]): Completion {
+export function deriveCompletionDates(steps: readonly Step[]): FindingCompletionDates {
   const verdicts = steps
     .slice(steps.findLastIndex(restartsCorrectiveAction) + 1)
     .filter(({kind}) => kind === 'verified')
@@ -96,7 +96,7 @@ export function deriveCompletionDates(steps: readonly Step[]): Completion {
  * The subject name for files that an agency sends with a progress report. Both the agency and the auditors can read
  * them.
  */
-export const progressFilesSubject = 'AgencyFollowUp'
+export const progressReportFilesSubject = 'AgencyFollowUp'
 export const verificationFilesSubject = 'FollowUp'
 
 /** The subject name for an agency's internal events about a finding, which the auditors cannot read. */

@@ -12,7 +12,7 @@ import {assertRepaymentWithinDebt} from '../balance.ts'
 import {withDebtIncreaseAlert} from '../debt.actions.ts'
 import {findings} from '../finding.store.ts'
 import type {FindingTable, FollowUpKind, FollowUpTable} from '../tables.ts'
-import {assertUnbiased, lockFindingForFollowUp} from './follow-up.actions.ts'
+import {assertAuditorIndependentOfFinding, lockFindingForFollowUp} from './follow-up.actions.ts'
 import {
   followUps,
   hasAgencyEvidence,
@@ -25,7 +25,7 @@ import {
   findLatestRepaymentAndDueDateEntries,
   followUpWithdrawalPermissions,
   isFindingInFollowUp,
-  progressFilesSubject,
+  progressReportFilesSubject,
   verificationFilesSubject,
 } from './follow-up.ts'
 
@@ -72,7 +72,7 @@ export const followUpWithdrawal = followUps.withdrawal({
     if (!step || !action) throw notFound()
     tx.require(action, 'Finding', finding)
     if (action !== 'follow-up' && !isFindingInFollowUp(finding)) throw conflict('auditCorrection.problem.reopenFirst')
-    if (action === 'verify') await assertUnbiased(tx, finding)
+    if (action === 'verify') await assertAuditorIndependentOfFinding(tx, finding)
     const {reason, returned, dueOn} = input
     const others = steps.filter((each) => each !== step)
     const before = findLatestRepaymentAndDueDateEntries(others).dueOn
@@ -101,13 +101,13 @@ export const followUpWithdrawal = followUps.withdrawal({
  * Lists the files that the agency sent for a finding. Files of an unconfirmed response are excluded, because they are
  * still internal to the agency.
  */
-export const filesFromAgency = async (db: Reader, id: string) => [
+export const listFindingFilesFromAgency = async (db: Reader, id: string) => [
   ...(await filesOfRecords(
     db,
     responseFilesSubject,
     pluckIds((await listFindingResponses(db, id)).filter(isResponseConfirmed)),
   )),
-  ...(await filesOfRecords(db, progressFilesSubject, pluckIds(await listFindingFollowUps(db, id)))),
+  ...(await filesOfRecords(db, progressReportFilesSubject, pluckIds(await listFindingFollowUps(db, id)))),
 ]
 
 async function isVerdictSupported(db: Reader, id: string): Promise<boolean> {
@@ -123,7 +123,7 @@ export async function removeAgencyFiles(
   version: number,
 ) {
   const finding = await lockFindingForFollowUp(tx, id, 'follow-up', version)
-  const own = pluckIds(await filesFromAgency(tx.db, id))
+  const own = pluckIds(await listFindingFilesFromAgency(tx.db, id))
   if (!wrongScans.every((fileId) => own.includes(fileId))) throw invalidField('wrongScans', 'form.choiceUnknown')
   await assertNotEvidence(tx.db, wrongScans)
   for (const fileId of wrongScans) await removeFile(tx, fileId, reason)

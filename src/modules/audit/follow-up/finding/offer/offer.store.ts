@@ -1,7 +1,7 @@
 import {sql} from 'kysely'
 import {type Ability, type Reader, visible} from '#core'
 import {agencyColumns, withAgencyName} from '../../../agency.store.ts'
-import {notCompletedSql, openFindingStates} from '../follow-up/follow-up.ts'
+import {correctiveActionIncompleteSql, openFindingStates} from '../follow-up/follow-up.ts'
 
 type FindingSelection = {ids: string[]} | {most: number; overdueOn: string}
 
@@ -24,7 +24,7 @@ export async function listFindingsForAgenda(db: Reader, ability: Ability, which:
       ? await query.where('finding.id', 'in', ['', ...which.ids]).execute()
       : await query
           .where('finding.dueOn', '<', which.overdueOn)
-          .where(sql.raw<boolean>(notCompletedSql))
+          .where(sql.raw<boolean>(correctiveActionIncompleteSql))
           .limit(which.most)
           .execute()
   return rows.map(withAgencyName)

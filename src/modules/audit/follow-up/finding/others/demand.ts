@@ -24,7 +24,7 @@ function requireWithinDeadline(field: string, typed: Day | null, day: Day | null
  * Validates the dates of a demand from the Auditor General, and returns the due date of the reply.
  * @throws Refusal invalid: the date of receipt is missing, or a date exceeds the legal limit
  */
-export async function resolveDemandDueDates(
+export async function resolveAuditorGeneralDemandDeadlines(
   deps: Deps,
   db: Reader,
   input: ExternalFindingInput,

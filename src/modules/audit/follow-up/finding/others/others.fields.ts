@@ -1,10 +1,10 @@
 // The fields of a finding of another body, and of the reply to that body.
 
 import {buildAcceptAttribute} from '#lib/file-kinds'
-import {dutyRoundField} from '#modules/compliance'
+import {recurringDutyRoundField} from '#modules/compliance'
 import type {Day} from '#thai'
 import {field, type Input, type VersionedInput} from '#web'
-import {buildFieldError, optionalTickedValues, requiredText} from '#web/fields'
+import {buildFieldError, optionalCheckboxValuesSchema, requiredText} from '#web/fields'
 import {externalFindingSources} from './others.ts'
 
 type Source = (typeof externalFindingSources)[number] | 'own'
@@ -69,8 +69,8 @@ export const validateExternalFindingDates = ({issuedOn = '', ...days}: Partial<E
 export const externalAuditorReplyFields = {
   letter: field.text(120, {label: 'finding.field.replyLetter', width: 'medium'}),
   sentOn: field.actDay({label: 'finding.field.replySentOn'}),
-  roundCountsFrom: dutyRoundField,
-  also: field.custom({kind: 'checkboxes', label: 'others.reply.also', optional: true}, optionalTickedValues()),
+  roundCountsFrom: recurringDutyRoundField,
+  also: field.custom({kind: 'checkboxes', label: 'others.reply.also', optional: true}, optionalCheckboxValuesSchema()),
   words: field.textarea(4000, {label: 'others.reply.words', optional: true, rows: 3}),
   nextDueOn: field.plannedDay({label: 'others.reply.nextDueOn', help: 'others.reply.nextHelp', optional: true}),
   files: scanField('others.reply.files'),

@@ -3,7 +3,7 @@
 import {translator} from '#core'
 import {type DocumentBlock, type DocumentBody, headingBlock} from '#services/approvals'
 import {parseTextIntoBlocks} from '#thai'
-import {findingAmountBlocks, longDay} from '../finding.paper.ts'
+import {findingAmountBlocks, formatLongDateOrDash} from '../finding.paper.ts'
 import type {FindingRow} from '../finding.store.ts'
 import {findingTextParts} from '../finding.ts'
 import type {ExternalAuditorReplyTable, FindingTable} from '../tables.ts'
@@ -23,15 +23,15 @@ export function externalFindingSheet(
     ['หน่วยรับตรวจ', row.agencyName],
     ['ระดับความสำคัญ', row.severity],
     ['ผู้รับผิดชอบ', row.owner],
-    ['กำหนดแล้วเสร็จ', longDay(row.dueOn)],
-    ['รับหนังสือเมื่อ', row.receivedOn && longDay(row.receivedOn)],
+    ['กำหนดแล้วเสร็จ', formatLongDateOrDash(row.dueOn)],
+    ['รับหนังสือเมื่อ', row.receivedOn && formatLongDateOrDash(row.receivedOn)],
     ...replies
       .filter(({withdrawnReason}) => withdrawnReason === null)
-      .map(({letter, sentOn}): [string, string] => ['หนังสือตอบ', `ที่ ${letter} ลงวันที่ ${longDay(sentOn)}`]),
-    ['กำหนดตอบหนังสือ', row.replyDueOn && longDay(row.replyDueOn)],
+      .map(({letter, sentOn}): [string, string] => ['หนังสือตอบ', `ที่ ${letter} ลงวันที่ ${formatLongDateOrDash(sentOn)}`]),
+    ['กำหนดตอบหนังสือ', row.replyDueOn && formatLongDateOrDash(row.replyDueOn)],
   ]
   return {
-    opening: `${formatFindingSource(row)} ลงวันที่ ${longDay(row.issuedOn)}`,
+    opening: `${formatFindingSource(row)} ลงวันที่ ${formatLongDateOrDash(row.issuedOn)}`,
     blocks: [
       {kind: 'facts', rows: facts.flatMap(([label, value]) => (value ? [{label, value}] : []))},
       ...findingTextParts.flatMap((part) =>

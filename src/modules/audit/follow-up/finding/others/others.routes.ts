@@ -1,21 +1,21 @@
 import {type Action, can, type Deps} from '#core'
 import {conflict, forbidden, idPattern, notFound} from '#lib'
-import {buildDutyRoundSelect, preselectDutyRoundFromQuery} from '#modules/compliance'
+import {buildUnfulfilledDutyRoundDropdown, preselectDutyRoundFromQuery} from '#modules/compliance'
 import {fiscalYearOf} from '#thai'
 import {type Ctx, field, formGroup, parseQueryParams, type Routes, withdrawalForm} from '#web'
 import {agenciesById, agencyOptions} from '../../../agencies.ts'
 import {requireOwnAuditUnit} from '../../../own-unit.ts'
 import {buildFindingFormModel} from '../draft/draft.page.ts'
-import {officeValueOptions} from '../finding.fields.ts'
+import {buildOfficeDefinedOptions} from '../finding.fields.ts'
 import {loadRequestedFinding} from '../finding.routes.ts'
 import {findings} from '../finding.store.ts'
 import {findingPath} from '../finding.ts'
-import {boardCrumb, crumbsFromBoard} from '../finding-forms.ts'
+import {buildFindingFormCrumbs, findingsBoardCrumb} from '../finding-forms.ts'
 import {assertFindingInFollowUp} from '../follow-up/follow-up.actions.ts'
 import {loadFindingDutyPeriods} from '../rule-subject/rule-subject.rounds.ts'
 import {loadSeverityLevels} from '../severity.ts'
 import type {FindingTable} from '../tables.ts'
-import {resolveDemandDueDates} from './demand.ts'
+import {resolveAuditorGeneralDemandDeadlines} from './demand.ts'
 import {
   correctExternalFinding,
   externalAuditorReplyWithdrawal,
@@ -44,32 +44,33 @@ const findingRoute = findingPath(':id')
  * whose `:id` would also match these addresses.
  */
 export function externalFindingRoutes(router: Routes, deps: Deps): void {
-  formGroup(router, deps, {messages: 'finding', keyOf: () => 'followUp.otherForm', above: (_, t) => [boardCrumb(t)]})(
-    'new',
-    {
-      path: `${externalFindingsPath}/new`,
-      postTo: externalFindingsPath,
-      load: (ctx) => loadRegistrationContext(ctx, deps),
-      fields: externalFindingFields,
-      widgets: ({before}, _, ctx) => loadOtherFindingOptions(ctx, deps, before),
-      values({before}) {
-        if (!before) return null
-        const {source, sourceLetter, issuedOn, receivedOn, replyDueOn, agencyId, auditableId} = before
-        return {source, sourceLetter, issuedOn, receivedOn, replyDueOn, agencyId, auditableId}
-      },
-      check: validateExternalFindingDates,
-      run: async (tx, {unitId}, {files, ...input}) =>
-        registerExternalFinding(
-          tx,
-          unitId,
-          {...input, ...(await resolveDemandDueDates(deps, tx.db, input, null))},
-          files,
-        ),
-      redirect: findingPath,
-      flash: 'followUp.said.registered',
-      created: true,
+  formGroup(router, deps, {
+    messages: 'finding',
+    keyOf: () => 'followUp.otherForm',
+    above: (_, t) => [findingsBoardCrumb(t)],
+  })('new', {
+    path: `${externalFindingsPath}/new`,
+    postTo: externalFindingsPath,
+    load: (ctx) => loadRegistrationContext(ctx, deps),
+    fields: externalFindingFields,
+    widgets: ({before}, _, ctx) => loadOtherFindingOptions(ctx, deps, before),
+    values({before}) {
+      if (!before) return null
+      const {source, sourceLetter, issuedOn, receivedOn, replyDueOn, agencyId, auditableId} = before
+      return {source, sourceLetter, issuedOn, receivedOn, replyDueOn, agencyId, auditableId}
     },
-  )
+    check: validateExternalFindingDates,
+    run: async (tx, {unitId}, {files, ...input}) =>
+      registerExternalFinding(
+        tx,
+        unitId,
+        {...input, ...(await resolveAuditorGeneralDemandDeadlines(deps, tx.db, input, null))},
+        files,
+      ),
+    redirect: findingPath,
+    flash: 'followUp.said.registered',
+    created: true,
+  })
 
   const loadOther = (action: Action<'Finding'>) => async (ctx: Ctx) => {
     const row = await loadRequestedFinding(ctx, deps)
@@ -81,7 +82,7 @@ export function externalFindingRoutes(router: Routes, deps: Deps): void {
     messages: 'finding',
     keyOf: (name) => `others.${name}`,
     load: loadOther('follow-up'),
-    above: crumbsFromBoard,
+    above: buildFindingFormCrumbs,
   })
   form('correction', {
     path: `${findingRoute}/correction`,
@@ -104,7 +105,7 @@ export function externalFindingRoutes(router: Routes, deps: Deps): void {
       const repliedOn = findLastReplyToExternalAuditor(await listRepliesToExternalAuditor(tx.db, [id]))?.sentOn ?? null
       await correctExternalFinding(tx, id, {
         ...input,
-        ...(await resolveDemandDueDates(deps, tx.db, input, repliedOn, dueOn)),
+        ...(await resolveAuditorGeneralDemandDeadlines(deps, tx.db, input, repliedOn, dueOn)),
         version,
       })
     },
@@ -117,7 +118,7 @@ export function externalFindingRoutes(router: Routes, deps: Deps): void {
       const options = (await listFindingsOfSameLetter(deps.db, row)).map(({id, title}) => ({value: id, label: title}))
       return {
         also: options.length > 0 ? {options} : null,
-        ...buildDutyRoundSelect(await loadFindingDutyPeriods(deps, row, 'demandReport'), t),
+        ...buildUnfulfilledDutyRoundDropdown(await loadFindingDutyPeriods(deps, row, 'demandReport'), t),
       }
     },
     async suggest(row, ctx) {
@@ -180,6 +181,6 @@ async function loadOtherFindingOptions(ctx: Ctx, {db, clock}: Deps, row: Finding
   return {
     agencyId: {options: agencyOptions([...agencies.values()], row?.agencyId)},
     auditableId: {options: subjects, ...(subjects.length === 0 && {help: 'auditPaper.help.noSubjects'})},
-    severity: {options: officeValueOptions(await loadSeverityLevels(db, clock.today()), severity)},
+    severity: {options: buildOfficeDefinedOptions(await loadSeverityLevels(db, clock.today()), severity)},
   }
 }

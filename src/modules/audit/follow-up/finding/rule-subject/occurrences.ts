@@ -8,7 +8,7 @@ import {type FindingComplianceData, isFollowUp, type StoredFollowUpStep} from '.
 
 export const findingSubjectName = 'audit-finding'
 
-export const findingRules = {
+export const findingComplianceRuleIds = {
   followUp: 'comptroller-general/finding-followed-up',
   response: 'comptroller-general/finding-responded',
   demandReport: 'state-audit/demand-reported',

@@ -4,7 +4,7 @@
 import {can} from '#core'
 import type {FormToFixBreach, FormToFixBreachContext} from '#core/rules'
 import {addDutyRoundToPath} from '#modules/compliance'
-import {findSignatureForm} from '#services/approvals'
+import {findPendingSignatureForm} from '#services/approvals'
 import {findPaperEntryFormPath} from '../../../paper-entry-form.ts'
 import {listFindingEditions} from '../edition/edition.store.ts'
 import {findAmendmentObstacle, findingEditionPath, findingEditionSubject, isEditionPending} from '../edition/edition.ts'
@@ -13,7 +13,7 @@ import {type FollowUpFindingRow, findPermittedFinding} from '../follow-up/follow
 import {awaitingResponseMessage, isFindingInFollowUp} from '../follow-up/follow-up.ts'
 import {listRepliesToExternalAuditor} from '../others/others.store.ts'
 import {findLastReplyToExternalAuditor} from '../others/others.ts'
-import {findingRules} from './occurrences.ts'
+import {findingComplianceRuleIds} from './occurrences.ts'
 import {loadFindingDutyPeriods} from './rule-subject.rounds.ts'
 import {loadFollowUpStepsByFinding} from './rule-subject.store.ts'
 
@@ -34,14 +34,14 @@ async function findForm(finding: FollowUpFindingRow, context: FormToFixBreachCon
   const {deps, ruleId, occurrence, isPast} = context
   const {id, state} = finding
   const path = findingPath(id)
-  if (ruleId === findingRules.demandReport)
+  if (ruleId === findingComplianceRuleIds.demandReport)
     return isPast ? findReplyWithdrawalPath(finding, context) : addDutyRoundToPath(`${path}/source-reply`, occurrence)
-  if (ruleId === findingRules.followUp && isPast) return findFollowUpWithdrawalPath(finding, context)
+  if (ruleId === findingComplianceRuleIds.followUp && isPast) return findFollowUpWithdrawalPath(finding, context)
   if (!isFindingInFollowUp(finding))
     return state === 'closed' && finding.engagementState !== 'closed' ? `${path}/reopening` : null
-  if (ruleId === findingRules.followUp) return addDutyRoundToPath(`${path}/follow-ups`, occurrence)
+  if (ruleId === findingComplianceRuleIds.followUp) return addDutyRoundToPath(`${path}/follow-ups`, occurrence)
   if (ruleId === 'internal-auditors/finding-five-parts') return findTextCorrectionForm(finding, context)
-  if (ruleId === findingRules.response)
+  if (ruleId === findingComplianceRuleIds.response)
     return isPast
       ? findPaperEntryFormPath(deps.db, {subject: 'Finding', id}, 'agency-answered', 'withdrawal')
       : `${path}/answer-letter`
@@ -82,6 +82,6 @@ async function findTextCorrectionForm(finding: FollowUpFindingRow, context: Form
   if (engagementState === null) return `${findingPath(id)}/correction`
   if (findAmendmentObstacle(finding, {state: engagementState})) return null
   const waiting = (await listFindingEditions(context.deps.db, id)).find(isEditionPending)
-  if (waiting?.state === 'with-governor') return findSignatureForm(findingEditionSubject, waiting.id, context)
+  if (waiting?.state === 'with-governor') return findPendingSignatureForm(findingEditionSubject, waiting.id, context)
   return waiting ? findingEditionPath(waiting.id) : `${findingPath(id)}/editions/amendment`
 }

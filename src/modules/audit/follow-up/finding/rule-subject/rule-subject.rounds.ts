@@ -1,12 +1,12 @@
 // Reads the rounds of a finding's recurring duty (follow-ups, or reports to the Auditor General) for forms and links.
 // The rounds have the same numbers as in the compliance results.
 import type {Deps} from '#core'
-import {type DutyRound, loadRecordStartDates, loadRuleDeadlines} from '#modules/compliance'
+import {type DutyOccurrenceWithDueDate, loadRecordStartDates, loadRuleDeadlines} from '#modules/compliance'
 import type {Day} from '#thai'
 import {listRepliesToExternalAuditor} from '../others/others.store.ts'
 import type {FindingTable} from '../tables.ts'
 import {
-  findingRules,
+  findingComplianceRuleIds,
   findingSubjectName,
   listAuditorGeneralReportPeriods,
   listRequiredFollowUpPeriods,
@@ -17,10 +17,10 @@ export async function loadFindingDutyPeriods(
   deps: Deps,
   finding: FindingTable,
   duty: 'followUp' | 'demandReport',
-): Promise<DutyRound[]> {
+): Promise<DutyOccurrenceWithDueDate[]> {
   const {db, clock} = deps
   const steps = (await loadFollowUpStepsByFinding(db, [finding.id])).get(finding.id) ?? []
-  const {dueOn} = await loadRuleDeadlines(deps, db, findingRules)
+  const {dueOn} = await loadRuleDeadlines(deps, db, findingComplianceRuleIds)
   const {named: recordsBeginOn} = await loadRecordStartDates(deps, findingSubjectName, null)
   const deadlineAfter = (countsFrom: Day) => dueOn(duty, {countsFrom})
   const timing = {endedOn: finding.closedOn, today: clock.today(), recordsBeginOn, deadlineAfter}

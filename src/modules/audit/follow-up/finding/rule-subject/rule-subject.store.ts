@@ -1,10 +1,15 @@
 // Loads the facts about findings that the compliance rules check, with a constant number of queries per batch.
 
 import {type Expression, type ExpressionBuilder, type SqlBool, sql} from 'kysely'
-import {type Database, inBatches, type Reader, type RecordBatch, readInBatches} from '#core'
+import {type Database, inBatches, type Reader, type RecordBatchSelector, readInBatches} from '#core'
 import type {Day} from '#thai'
-import {followUpNotWithdrawn, withoutWithdrawals} from '../follow-up/follow-up.store.ts'
-import {type Completion, cancelsReportedCompletion, deriveCompletionDates, setsDueDay} from '../follow-up/follow-up.ts'
+import {followUpNotWithdrawnCondition, omitWithdrawnFollowUpSteps} from '../follow-up/follow-up.store.ts'
+import {
+  cancelsReportedCompletion,
+  deriveCompletionDates,
+  type FindingCompletionDates,
+  setsDueDay,
+} from '../follow-up/follow-up.ts'
 import type {FollowUpTable} from '../tables.ts'
 
 /**
@@ -33,7 +38,10 @@ type FollowUpColumns = Pick<FindingComplianceData, 'dueOn' | 'lastFollowedUpOn' 
  * Loads the facts for a batch of issued findings. Drafts are internal to the audit unit and withdrawn findings impose
  * no duties, so both are excluded.
  */
-export async function loadFindingComplianceData(db: Reader, which: RecordBatch): Promise<FindingComplianceData[]> {
+export async function loadFindingComplianceData(
+  db: Reader,
+  which: RecordBatchSelector,
+): Promise<FindingComplianceData[]> {
   const issued = findings(db).where(isIssued)
   if ('ids' in which) return readInBatches(which.ids, (ids) => issued.where('id', 'in', ids))
   const some = issued.limit(sql.lit(which.limit))
@@ -54,11 +62,11 @@ export async function loadFollowUpStepsByFinding(db: Reader, ids: readonly strin
     const found = db
       .selectFrom('followUp')
       .select(['id', 'findingId', 'kind', 'onDay', 'newDueOn', 'wasDueOn', 'returned', 'percent', 'roundCountsFrom'])
-      .where(followUpNotWithdrawn)
+      .where(followUpNotWithdrawnCondition)
     rows.push(...(await found.where('findingId', 'in', some).orderBy('id').execute()))
   })
   const byDay = (steps: StoredFollowUpStep[]) =>
-    withoutWithdrawals(steps).sort((a, b) => a.onDay.localeCompare(b.onDay))
+    omitWithdrawnFollowUpSteps(steps).sort((a, b) => a.onDay.localeCompare(b.onDay))
   return new Map([...Map.groupBy(rows, ({findingId}) => findingId)].map(([id, steps]) => [id, byDay(steps)]))
 }
 
@@ -132,12 +140,16 @@ function dueDateAsOf({dueOn}: FollowUpColumns, followUps: readonly FollowUpFacts
 
 const dateIfReached = (day: Day, on: Day | null) => (on !== null && on <= day ? on : null)
 
-export const findingCompletionOnDate = (now: Completion, steps: readonly Step[], day: Day): Completion =>
+export const findingCompletionOnDate = (
+  now: FindingCompletionDates,
+  steps: readonly Step[],
+  day: Day,
+): FindingCompletionDates =>
   steps.some((step) => step.onDay > day && cancelsReportedCompletion(step) && step.kind !== 'done-returned')
     ? deriveCompletionDates(steps.filter(({onDay}) => onDay <= day))
     : {doneReportedOn: dateIfReached(day, now.doneReportedOn), verifiedOn: dateIfReached(day, now.verifiedOn)}
 
-type ReportedFinding = FollowUpColumns & Completion & {returned: number | null; atIssue: number | null}
+type ReportedFinding = FollowUpColumns & FindingCompletionDates & {returned: number | null; atIssue: number | null}
 
 /** Returns a finding's due date, repaid amount, completion and closure as of a date, for use by all reports. */
 export function findingSnapshotOnDate(now: ReportedFinding, steps: readonly Step[], day: Day) {

@@ -1,11 +1,11 @@
 import {type RuleSubject, recurringDutyDateFields, type Subject} from '#core/rules'
 import {pluckIds} from '#lib'
 import {loadRecordStartDates, loadRuleDeadlines} from '#modules/compliance'
-import {type Completion, earliestKnownDate} from '../follow-up/follow-up.ts'
+import {earliestKnownDate, type FindingCompletionDates} from '../follow-up/follow-up.ts'
 import {listRepliesToExternalAuditor} from '../others/others.store.ts'
 import {findLastReplyToExternalAuditor, isAuditorGeneralDemand} from '../others/others.ts'
 import {
-  findingRules,
+  findingComplianceRuleIds,
   findingSubjectName,
   listAgencyResponsePeriods,
   listAuditorGeneralReportPeriods,
@@ -81,7 +81,7 @@ export const findingRuleSubject: RuleSubject = {
     const followUps = await loadFollowUpStepsByFinding(db, pluckIds(rows))
     const demands = rows.filter(isAuditorGeneralDemand).map(({id}) => id)
     const replies = (await listRepliesToExternalAuditor(db, demands)).filter(({sentOn}) => on === null || sentOn <= on)
-    const {dueOn} = await loadRuleDeadlines(deps, db, findingRules)
+    const {dueOn} = await loadRuleDeadlines(deps, db, findingComplianceRuleIds)
     const {named: recordsBeginOn} = await loadRecordStartDates(deps, auditFinding.name, on)
     const today = on ?? deps.clock.today()
     return rows.map((row) => {
@@ -106,15 +106,15 @@ export const findingRuleSubject: RuleSubject = {
           ...completionFacts(on === null ? row : findingCompletionOnDate(row, steps, on)),
         },
         occurrences: {
-          [findingRules.followUp]: listRequiredFollowUpPeriods(row, steps, {
+          [findingComplianceRuleIds.followUp]: listRequiredFollowUpPeriods(row, steps, {
             ...period,
             deadlineAfter: (countsFrom) => dueOn('followUp', {countsFrom}),
           }),
-          [findingRules.demandReport]: listAuditorGeneralReportPeriods(row, steps, sent, {
+          [findingComplianceRuleIds.demandReport]: listAuditorGeneralReportPeriods(row, steps, sent, {
             ...period,
             deadlineAfter: (countsFrom) => dueOn('demandReport', {countsFrom}),
           }),
-          [findingRules.response]: listAgencyResponsePeriods(row, steps, today, (day) =>
+          [findingComplianceRuleIds.response]: listAgencyResponsePeriods(row, steps, today, (day) =>
             dueOn('response', {issuedOn: day}),
           ),
         },
@@ -129,7 +129,7 @@ export const findingRuleSubject: RuleSubject = {
  * Builds the rule facts about the completion of a corrective action. The agency's report sets the completion date, but
  * the rule's result stays undecided until an auditor verifies the completion.
  */
-const completionFacts = ({doneReportedOn, verifiedOn}: Completion) => ({
+const completionFacts = ({doneReportedOn, verifiedOn}: FindingCompletionDates) => ({
   completedOn: earliestKnownDate(doneReportedOn, verifiedOn),
   completionVerified: verifiedOn === null ? undefined : true,
 })

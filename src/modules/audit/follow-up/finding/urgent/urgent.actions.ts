@@ -2,13 +2,18 @@
 
 import type {Deps, Tx} from '#core'
 import {conflict, invalidField, notFound} from '#lib'
-import {archiveIssuedDocument, attachSignedOriginal, type OriginalInput} from '#services/documents'
+import {archiveIssuedDocument, attachSignedOriginal, type SignedOriginalScanInput} from '#services/documents'
 import {lockEngagementForTeam} from '../../../fieldwork/engagement/engagement.actions.ts'
 import {findInspectableFinding, findings} from '../finding.store.ts'
 import {buildFindingEventSubject} from '../finding-authorship.ts'
 import {urgentLetterTemplate} from './urgent.paper.ts'
 
-type UrgentReport = OriginalInput & {reportedOn: string; letter: string; reason?: string | null; version: number}
+type UrgentReport = SignedOriginalScanInput & {
+  reportedOn: string
+  letter: string
+  reason?: string | null
+  version: number
+}
 
 /**
  * Records the letter that reported a serious finding to the governor. With a `reason`, corrects the letter's date and

@@ -1,6 +1,6 @@
 import type {Translate} from '#core'
 import {formatDay, type Lang} from '#thai'
-import {type PageReader, pageHead} from '#web'
+import {type PageViewerContext, pageHead} from '#web'
 import type {FindingRow} from '../finding.store.ts'
 import {findingPath, findingsPath} from '../finding.ts'
 import {severityBadge} from '../severity.ts'
@@ -36,7 +36,7 @@ export function urgentReportNotice(
 type UrgentFindingsData = {rows: FindingRow[]; severities: readonly string[]; clock: UrgentReportDeadline}
 
 /** Builds `/audit/findings/urgent`, the list of serious findings not yet reported to the governor, oldest first. */
-export function urgentFindingsPage({rows, severities, clock}: UrgentFindingsData, {lang, today, t}: PageReader) {
+export function urgentFindingsPage({rows, severities, clock}: UrgentFindingsData, {lang, today, t}: PageViewerContext) {
   const items = rows.map((row) => {
     const status = urgentReportStatus(row, clock, today)
     return {

@@ -2,7 +2,7 @@ import {buildBodyFromStandardWording, type DocumentTemplate, unarchivedDocuments
 import {formatAuditWorkPhrase} from '../../../fieldwork/engagement/engagement.ts'
 import {buildMemoToGovernor} from '../../../memorandum.ts'
 import {loadAuditUnitNames} from '../../../planning/auditor/auditor.store.ts'
-import {findingAmountBlocks, findingPartBlocks, longDay} from '../finding.paper.ts'
+import {findingAmountBlocks, findingPartBlocks, formatLongDateOrDash} from '../finding.paper.ts'
 import {type FindingRow, findingById} from '../finding.store.ts'
 import {findingPath} from '../finding.ts'
 import {buildFindingEventSubject, requireFindingAuthor} from '../finding-authorship.ts'
@@ -26,7 +26,7 @@ const urgentMemo = (row: FindingRow, unitName: string) => ({
     shipped,
     required: {
       หน่วยรับตรวจ: row.agencyName,
-      วันที่พบ: longDay(row.seriousNotedOn),
+      วันที่พบ: formatLongDateOrDash(row.seriousNotedOn),
       ข้อตรวจพบ: [...findingPartBlocks(row), ...findingAmountBlocks(row)],
     },
     optional: {

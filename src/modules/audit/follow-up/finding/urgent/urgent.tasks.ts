@@ -1,4 +1,4 @@
-import {includeItemIfSingle, type ReadTasks} from '#services/tasks'
+import {buildTaskItemsIfSingle, type ReadTasks} from '#services/tasks'
 import {countUrgentFindings} from '../finding.store.ts'
 import {findingPath} from '../finding.ts'
 import {loadUrgentReportDeadline, urgentFindingsPath, urgentReportStatus} from './urgent.ts'
@@ -9,7 +9,7 @@ export const urgentReportTasks: ReadTasks = async (deps, {ability}) => {
   const today = deps.clock.today()
   const clock = await loadUrgentReportDeadline(deps, deps.db, today)
   const {late, dueOn = null} = urgentReportStatus({seriousNotedOn: since, seriousReportedOn: null}, clock, today) ?? {}
-  const named = includeItemIfSingle(count, {
+  const named = buildTaskItemsIfSingle(count, {
     about: {key: 'myWork.within', values: {title}},
     form: `${findingPath(id)}/urgent-report`,
   })

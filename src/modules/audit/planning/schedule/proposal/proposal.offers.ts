@@ -2,7 +2,7 @@
 // audit disrupts the schedule.
 import {can} from '#core'
 import {type Day, fiscalYearEnd, formatDay} from '#thai'
-import {type PageReader, withQuery} from '#web'
+import {type PageViewerContext, withQuery} from '#web'
 import {isEngagementOver} from '../../../fieldwork/engagement/engagement.ts'
 import {formatDateSpan, type ScheduleData} from '../schedule.page.ts'
 import {countSpanWorkingDays, type DateSpan, enclosingSpan, intersectSpans} from '../working-time.ts'
@@ -23,7 +23,7 @@ const listLeaveCollisions = ({slots, leaves, calendar}: ScheduleData, ahead: Dat
     }),
   )
 
-export function buildScheduleProposalLinks(read: ScheduleData, {ability, today, lang, t}: PageReader) {
+export function buildScheduleProposalLinks(read: ScheduleData, {ability, today, lang, t}: PageViewerContext) {
   const {year, unitId, auditors, toPlace} = read
   const ahead = {fromDay: today, toDay: fiscalYearEnd(year)}
   const mayPropose = can(ability, 'lead', 'Engagement', {unitId}) && auditors.length > 0 && today <= ahead.toDay

@@ -1,5 +1,5 @@
 import {fullName} from '#thai'
-import type {FormModel, PageReader} from '#web'
+import type {FormModel, PageViewerContext} from '#web'
 import {buildMissingHolidaysNotices, formatDateSpan, formatMonths, type ScheduleData} from '../schedule.page.ts'
 import {newSlotPath, type SlotPlacement} from '../slot.ts'
 import {buildScheduleTimeline} from '../timeline/timeline.page.ts'
@@ -23,7 +23,7 @@ export function scheduleProposalPage(
   {items, unfit}: ScheduleProposal<NamedSchedulableWork>,
   form: FormModel,
   view: ScheduleTimelineView,
-  reader: PageReader,
+  reader: PageViewerContext,
 ) {
   const {t, lang} = reader
   const names = new Map([

@@ -2,7 +2,13 @@ import {can, canSome, type Deps} from '#core'
 import {forbidden} from '#lib'
 import {fiscalYearEnd} from '#thai'
 import {type Ctx, field, formGroup, formModel, getPageReader, parseQueryParams, type Routes, withQuery} from '#web'
-import {buildFieldError, optionalThaiDate, optionalTickedValues, requiredText, zodErrorToFieldErrors} from '#web/fields'
+import {
+  buildFieldError,
+  optionalCheckboxValuesSchema,
+  optionalThaiDate,
+  requiredText,
+  zodErrorToFieldErrors,
+} from '#web/fields'
 import {createHasAuditorsCheck} from '../../../set-up.ts'
 import {readSchedule} from '../read-schedule.ts'
 import {scheduleCrumbs} from '../schedule-forms.ts'
@@ -22,7 +28,7 @@ export function scheduleProposalRoutes(router: Routes, deps: Deps): void {
     load: (ctx) => loadProposal(ctx, deps),
     requireOpen: createHasAuditorsCheck(deps),
     fields: {
-      items: field.custom({kind: 'checkboxes'}, optionalTickedValues()),
+      items: field.custom({kind: 'checkboxes'}, optionalCheckboxValuesSchema()),
       fingerprint: field.hidden(requiredText(64)),
     },
     widgets: ({proposal}) => ({

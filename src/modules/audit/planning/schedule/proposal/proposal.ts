@@ -34,7 +34,7 @@ export type SchedulableWork = {
 export type ExistingSlot = SlotPlacement & {id: string; what: string; version: number}
 
 /** Days booked in a proposal. `id` is that of the existing slot that they come from, or null for new days. */
-export type ProposalBooking = SlotPlacement & {id: string | null; what: string}
+export type ProposedScheduleBooking = SlotPlacement & {id: string | null; what: string}
 
 export type SchedulingInput<W extends SchedulableWork = SchedulableWork> = Omit<AuditorAvailability, 'slots'> & {
   works: readonly W[]

@@ -12,7 +12,7 @@ import {
 } from '../working-time.ts'
 import {
   type ExistingSlot,
-  type ProposalBooking,
+  type ProposedScheduleBooking,
   type SchedulableWork,
   type ScheduleProposal,
   type ScheduleProposalItem,
@@ -20,7 +20,7 @@ import {
   type SchedulingInput,
   sumPersonDays,
 } from './proposal.ts'
-import {findAuditorExclusion, findBestBookings, type SchedulingGoal, type SlotSearch} from './search.ts'
+import {findAuditorExclusion, findBestAuditorBookings, type SchedulingGoal, type SlotSearch} from './search.ts'
 
 /**
  * Returns the parts of a scheduled slot that remain after the given periods and the auditor's leave are removed. Days
@@ -28,10 +28,10 @@ import {findAuditorExclusion, findBestBookings, type SchedulingGoal, type SlotSe
  * leave.
  */
 function cutSlot(
-  slot: ProposalBooking,
+  slot: ProposedScheduleBooking,
   periods: readonly DateSpan[],
   {span, leaves, calendar}: SchedulingInput,
-): ProposalBooking[] {
+): ProposedScheduleBooking[] {
   const {officialId, personDays} = slot
   const lost = [...periods, ...leaves.filter((leave) => leave.officialId === officialId)]
   const working = listSpanWorkingDays(slot, calendar)
@@ -78,7 +78,7 @@ function findSlotObstacle(
 /** The proposal under construction, with the reasons and usable days for each piece of work. */
 type Draft = {
   situation: SchedulingInput
-  bookings: ProposalBooking[]
+  bookings: ProposedScheduleBooking[]
   reasons: Map<string, ScheduleProposalReason[]>
   days: Map<SchedulableWork, Day[]>
 }
@@ -160,7 +160,7 @@ function scheduleWork(draft: Draft, work: SchedulableWork, later: readonly Sched
   function book(days: readonly Day[], personDays: number) {
     if (personDays === 0) return
     const search = {situation, bookings: draft.bookings, work, aim, personDays, days, demandOn}
-    const found = aim === 'soonest' && situation.isAnew ? displace(draft, search) : findBestBookings(search)
+    const found = aim === 'soonest' && situation.isAnew ? displace(draft, search) : findBestAuditorBookings(search)
     draft.bookings.push(...found)
   }
   const days = draft.days.get(work) ?? []
@@ -205,13 +205,16 @@ function estimateDemand(draft: Draft, works: readonly SchedulableWork[]): SlotSe
 }
 
 /** Finds days for a specially ordered audit, and cuts those days from the slots that occupy them. */
-function displace(draft: Draft, search: SlotSearch): ProposalBooking[] {
+function displace(draft: Draft, search: SlotSearch): ProposedScheduleBooking[] {
   const {situation} = draft
   const attempts = displaceableRiskLevels.map((levels) => {
     const yielding = situation.works
       .filter(({what, isOrdered, level}) => !isOrdered && levels.includes(level) && !search.work.rivals.includes(what))
       .map(({what}) => what)
-    const found = findBestBookings({...search, bookings: draft.bookings.filter(({what}) => !yielding.includes(what))})
+    const found = findBestAuditorBookings({
+      ...search,
+      bookings: draft.bookings.filter(({what}) => !yielding.includes(what)),
+    })
     return {found, personDays: sumPersonDays(found), end: enclosingSpan(found)?.toDay ?? endOfTime}
   })
   const fullest = attempts.filter((one) => attempts.every(({personDays}) => personDays <= one.personDays))
@@ -231,7 +234,7 @@ const collide = (one: SlotPlacement, other: SlotPlacement) =>
 function explainStaffing(
   {situation, bookings, days}: Draft,
   work: SchedulableWork,
-  added: readonly ProposalBooking[],
+  added: readonly ProposedScheduleBooking[],
 ): ScheduleProposalReason[] {
   const span = {fromDay: enclosingSpan(added)?.fromDay ?? endOfTime, toDay: days.get(work)?.at(-1) ?? endOfTime}
   const chosen = [...new Set(added.map(({officialId}) => officialId))]

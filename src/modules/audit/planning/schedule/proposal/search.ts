@@ -11,7 +11,7 @@ import {
   intersectSpans,
 } from '../working-time.ts'
 import {
-  type ProposalBooking,
+  type ProposedScheduleBooking,
   type SchedulableWork,
   type ScheduleProposalReason,
   type SchedulingInput,
@@ -26,7 +26,7 @@ export type SchedulingGoal = 'soonest' | 'nearest' | 'early' | 'even'
 
 export type SlotSearch = {
   situation: SchedulingInput
-  bookings: readonly ProposalBooking[]
+  bookings: readonly ProposedScheduleBooking[]
   work: SchedulableWork
   aim: SchedulingGoal
   personDays: number
@@ -60,7 +60,7 @@ export function findAuditorExclusion(
  * Books as many of the required person-days as fit. Auditors from outside the team are added one at a time, only while
  * the team cannot cover all the days.
  */
-export function findBestBookings(search: SlotSearch): ProposalBooking[] {
+export function findBestAuditorBookings(search: SlotSearch): ProposedScheduleBooking[] {
   const {situation, bookings, work, personDays} = search
   const auditors = rankCandidates(search)
   const team = auditors.filter(({id}) => work.team.includes(id))

@@ -2,7 +2,7 @@
 import {can} from '#core'
 import {sumCounts} from '#lib'
 import {addDays} from '#thai'
-import {type PageReader, withQuery} from '#web'
+import {type PageViewerContext, withQuery} from '#web'
 import {auditorPath} from '../../auditor/auditor.ts'
 import {auditorAbsencePath} from '../leave.ts'
 import {type AuditorScheduleRow, formatDateSpan, type ScheduleData} from '../schedule.page.ts'
@@ -18,7 +18,7 @@ export type TimelineContext = {
   entries: ScheduleTimelineEntry[]
   axis: DateSpan
   view: ScheduleTimelineView
-  reader: PageReader
+  reader: PageViewerContext
 }
 
 /** Heights in pixels. `least` is the minimum row height, which fits a name on two lines. */

@@ -2,8 +2,8 @@
 import {can} from '#core'
 import {sumCounts} from '#lib'
 import {addDays, formatDay, formatMonth, getDayOfMonth, isWorkingDay, weekdayOf} from '#thai'
-import type {PageReader} from '#web'
-import {buildSchedulableOptions} from '../placeable.ts'
+import type {PageViewerContext} from '#web'
+import {buildSchedulableAuditOptions} from '../placeable.ts'
 import {buildAuditorScheduleRows, type ScheduleData} from '../schedule.page.ts'
 import {listWeekdayHolidays} from '../schedule.ts'
 import {schedulePath, scheduleYearPath} from '../slot.ts'
@@ -34,7 +34,7 @@ export function buildScheduleTimeline(
   read: ScheduleData,
   all: readonly ScheduleTimelineEntry[],
   view: ScheduleTimelineView,
-  reader: PageReader,
+  reader: PageViewerContext,
 ) {
   const {t, lang, today} = reader
   const year = fiscalYearSpan(read.year)
@@ -80,7 +80,7 @@ export function buildScheduleTimeline(
 function buildEditorData({read, axis, view, reader: {ability, today, t}}: TimelineContext) {
   const {unitId, year, toPlace, unopened} = read
   if (view.path !== schedulePath || view.byAgency || !can(ability, 'lead', 'Engagement', {unitId})) return null
-  const placeables = buildSchedulableOptions(
+  const placeables = buildSchedulableAuditOptions(
     toPlace,
     unopened.map((item) => ({...item, year})),
     t,

@@ -1,6 +1,6 @@
 import test from 'ava'
 import {buildAuditUnitWorkSummary, loadAuditUnitWorkRecords} from '#modules/audit'
-import {findingCollectors} from '#modules/quality/readiness/finding-collectors.ts'
+import {findingConformanceChecks} from '#modules/quality/readiness/finding-collectors.ts'
 import {
   buildTextUpload,
   disagreeingResponse,
@@ -10,7 +10,7 @@ import {
 import {
   acknowledgeDecisionInput,
   extractFormErrors,
-  postAccepted,
+  postAndAssertAccepted,
   readPageJson,
 } from '../../../../../support/audit/audit-plans.ts'
 import {findingResponseInput} from '../../../../../support/audit/follow-up.ts'
@@ -65,9 +65,9 @@ test('an auditee’s objection blocks the report until the auditors reply, and t
   const {auditor, chief, contact, governor, report, blocks} = office
   const id = await office.issued()
   const reply = `/audit/findings/${id}/reply`
-  await postAccepted(t, contact, `/audits/findings/${id}/response`, disagreeingResponse)
+  await postAndAssertAccepted(t, contact, `/audits/findings/${id}/response`, disagreeingResponse)
   t.is((await auditor.client.get(reply)).status, 409, 'its head has not confirmed it')
-  await postAccepted(t, office.head, `/audits/findings/${id}/confirmation`, {version: '1'})
+  await postAndAssertAccepted(t, office.head, `/audits/findings/${id}/confirmation`, {version: '1'})
   t.regex(await blocks(), /ยังไม่ได้ตอบคำชี้แจง/)
   t.is((await chief.client.post(`${report}/proposal`, {route: 'governor', note: ''})).status, 409)
   t.is((await governor.client.get(reply)).status, 403)
@@ -102,7 +102,7 @@ test('a response that arrives after the report was submitted is shown beside the
   await office.replies(id)
   t.regex(await fetchPageText(governor, paper), /คำชี้แจงที่ไม่อยู่ในรายงาน.*ไม่เห็นด้วย.*เก็บไว้ที่อำเภอ.*ตรวจที่อำเภอแล้ว/)
   t.deepEqual((await readPageJson(governor, paper)).document, document)
-  await postAccepted(t, governor, `${paper}/signature`, acknowledgeDecisionInput)
+  await postAndAssertAccepted(t, governor, `${paper}/signature`, acknowledgeDecisionInput)
   t.regex(await fetchPageText(governor, `${report}/print`), /มีคำชี้แจงที่ไม่อยู่ในรายงานนี้: ไม่เห็นด้วย/)
   t.deepEqual((await readPageJson(governor, `${report}/print`)).document, document)
 })
@@ -120,7 +120,7 @@ test('the quality assessment counts an auditee’s objection as reported only if
       '2026-10-01',
       '2027-01-15',
     )
-    return findingCollectors.disagreementReported({conduct} as never)
+    return findingConformanceChecks.disagreementReported({conduct} as never)
   }
   t.like(await seen(), {shows: [{id}]})
   // Simulates a report from the time before reports included the auditee's responses.
@@ -150,10 +150,10 @@ test('a response’s attachments become visible to the auditors when it is confi
     Promise.all([head, auditor, governor, stranger].map(async ({client}) => (await client.get(href)).status))
   t.deepEqual(await opens(kept.href), [200, 404, 404, 404])
   t.notRegex((await auditor.client.get('/trail')).text, /หนึ่ง\.txt/)
-  await postAccepted(t, contact, removals[1].action)
+  await postAndAssertAccepted(t, contact, removals[1].action)
   t.is((await head.client.get(wrong.href)).status, 404)
   t.is((await head.client.post(`${path}/confirmation`, {version: '1'})).status, 409, 'it is not what he read')
-  await postAccepted(t, head, `${path}/confirmation`, {version: '2'})
+  await postAndAssertAccepted(t, head, `${path}/confirmation`, {version: '2'})
   t.deepEqual(await opens(kept.href), [200, 200, 200, 404])
   t.regex(await fetchPageText(auditor, `/audit/findings/${id}`), /หนึ่ง\.txt/)
   t.is((await contact.client.post(removals[0].action)).status, 409)

@@ -4,7 +4,7 @@ import {
   acknowledgeDecisionInput,
   approveInput,
   instructionDecisionInput,
-  postAccepted,
+  postAndAssertAccepted,
   readPageJson,
 } from '../../../../../support/audit/audit-plans.ts'
 import {createPaperSignatureActions} from '../../../../../support/services/pen.ts'
@@ -14,18 +14,18 @@ test('a finding withdrawn after the governor’s order is marked beside that ord
   const {auditor, chief, contact, governor, report, agency, engagementId} = office
   const id = await office.issued()
   await office.answers(id)
-  await postAccepted(t, auditor, `${report}/orders`, {agencyId: agency, what: 'ให้เรียกเงินคืน', byWhen: ''})
+  await postAndAssertAccepted(t, auditor, `${report}/orders`, {agencyId: agency, what: 'ให้เรียกเงินคืน', byWhen: ''})
   const paper = await office.sendsUp()
-  await postAccepted(t, governor, `${paper}/signature`, instructionDecisionInput)
+  await postAndAssertAccepted(t, governor, `${paper}/signature`, instructionDecisionInput)
   const edition = await office.withdraws(id)
   const notice = `/audits/${engagementId}`
   t.notRegex(await fetchPageText(contact, notice), /ถอนภายหลัง/)
-  const asked = await postAccepted(t, chief, `${edition}/proposal`, {route: 'governor', note: ''})
+  const asked = await postAndAssertAccepted(t, chief, `${edition}/proposal`, {route: 'governor', note: ''})
   t.regex(await fetchPageText(governor, asked), /ข้อสั่งการที่ให้ไว้.*ให้เรียกเงินคืน.*เฉพาะส่วนที่เกี่ยวกับข้อตรวจพบนี้/)
   const numbered = (who: typeof chief, letter: string, version: number) =>
     who.client.post(`${edition}/letter`, {letter, version: String(version)})
   t.is((await numbered(chief, 'ก', 2)).status, 409, 'not approved yet')
-  await postAccepted(t, governor, `${asked}/signature`, approveInput)
+  await postAndAssertAccepted(t, governor, `${asked}/signature`, approveInput)
   t.regex(await fetchPageText(governor, paper), /ข้อตรวจพบที่ 1 ถอนภายหลัง.*ให้เรียกเงินคืน/)
   t.regex(await fetchPageText(governor, `${paper}/print`), /ข้อตรวจพบที่ 1 ถอนภายหลัง/)
   t.regex(await fetchPageText(contact, notice), /ข้อตรวจพบที่ 1 ถอนภายหลัง.*ให้เรียกเงินคืน/)
@@ -46,7 +46,7 @@ test('the default number of days to respond to an amendment is an office setting
   t.is((await offered()).value, '15')
   t.regex((await offered()).help, /ค่าเริ่มต้นเป็นไปตามการตั้งค่าของสำนักงาน/)
   const administrator = await office.staff('administrator', 'ผู้ดูแลระบบ')
-  await postAccepted(t, administrator, '/settings/audit.answerAnewDays', {value: '7', reason: 'ตามบันทึก'})
+  await postAndAssertAccepted(t, administrator, '/settings/audit.answerAnewDays', {value: '7', reason: 'ตามบันทึก'})
   t.is((await offered()).value, '7')
 })
 
@@ -69,8 +69,11 @@ test('a paper signature that withdraws a reported finding must be verified by a 
   const {chief, governor, staff, rowOf} = office
   const id = await office.issued()
   await office.answers(id)
-  await postAccepted(t, governor, `${await office.sendsUp()}/signature`, acknowledgeDecisionInput)
-  const asked = await postAccepted(t, chief, `${await office.withdraws(id)}/proposal`, {route: 'governor', note: ''})
+  await postAndAssertAccepted(t, governor, `${await office.sendsUp()}/signature`, acknowledgeDecisionInput)
+  const asked = await postAndAssertAccepted(t, chief, `${await office.withdraws(id)}/proposal`, {
+    route: 'governor',
+    note: '',
+  })
   const second = await staff('hr-head', 'ผู้ตรวจเทียบ')
   await createPaperSignatureActions(t, chief.client, asked, governor.accountId).record(
     'approve',

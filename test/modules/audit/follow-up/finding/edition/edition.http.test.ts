@@ -7,7 +7,7 @@ import {
   acknowledgeDecisionInput,
   approveInput,
   extractFormErrors,
-  postAccepted,
+  postAndAssertAccepted,
   readPageJson,
   returnForRevisionInput,
 } from '../../../../../support/audit/audit-plans.ts'
@@ -77,7 +77,7 @@ test('a response or confirmation that was made for an outdated version of the fi
   const {contact, head} = office
   const id = await office.issued()
   const theirs = `/audits/findings/${id}`
-  await postAccepted(t, contact, `${theirs}/response`, findingResponseInput())
+  await postAndAssertAccepted(t, contact, `${theirs}/response`, findingResponseInput())
   await office.issues(await office.amends(id))
   t.is((await head.client.post(`${theirs}/confirmation`, {version: '2'})).status, 409)
   const stale = await contact.client.post(
@@ -86,8 +86,8 @@ test('a response or confirmation that was made for an outdated version of the fi
   )
   t.is(stale.status, 409)
   t.regex(stale.text, /แก้ไขเพิ่มเติมระหว่างที่ท่านกรอก.*name="edition" value="2".*ที่พิมพ์ไว้/s)
-  await postAccepted(t, contact, `${theirs}/response`, findingResponseInput({version: '2', edition: '2'}))
-  await postAccepted(t, head, `${theirs}/confirmation`, {version: '3'})
+  await postAndAssertAccepted(t, contact, `${theirs}/response`, findingResponseInput({version: '2', edition: '2'}))
+  await postAndAssertAccepted(t, head, `${theirs}/confirmation`, {version: '3'})
   t.is(await office.blocks(), '')
 })
 
@@ -96,7 +96,7 @@ test('a withdrawn finding keeps its number and is left out of all totals, and th
   const {deps, unit, address: path, chief, contact, governor} = office
   const [id = '', kept = ''] = await office.several('เรื่องที่ผิด', 'เรื่องที่คงไว้')
   await office.answers(kept)
-  await postAccepted(t, contact, `/audits/findings/${id}/response`, disagreeingResponse)
+  await postAndAssertAccepted(t, contact, `/audits/findings/${id}/response`, disagreeingResponse)
   await office.issues(await office.withdraws(id, chief), office.auditor)
   t.like(await readPageJson(contact, `/audits/findings/${id}`), {answer: null, waiting: null, awaitsHead: null})
   t.regex(await fetchPageText(contact, `/audits/findings/${id}`), /ได้ถอนข้อตรวจพบนี้เมื่อ.*ได้รับยกเว้นแล้ว/)
@@ -134,7 +134,7 @@ test('a change to an issued finding must involve the chief auditor; an auditor w
   )
   const first = await office.withdraws(id)
   t.is(await issue(third, first), 403)
-  await postAccepted(t, chief, `${first}/drop`, {words: 'หลักฐานยังไม่พอ', version: '1'})
+  await postAndAssertAccepted(t, chief, `${first}/drop`, {words: 'หลักฐานยังไม่พอ', version: '1'})
   t.like(await office.rowOf(id), {state: 'issued', edition: null})
   t.notRegex(await fetchPageText(office.contact, `/audits/findings/${id}`), /ยกเว้น|หลักฐานยังไม่พอ/)
   const second = await office.withdraws(id, chief)
@@ -167,7 +167,7 @@ test('an amendment must be complete, change something and be the only one pendin
   const second = await auditor.client.post(form, {...typed, cause: 'อีกแท็บหนึ่ง'})
   t.is(second.status, 409)
   t.regex(second.text, /รอพิจารณาอยู่.*อีกแท็บหนึ่ง/s)
-  await postAccepted(t, auditor, `${edition}/drop`, {words: 'พิมพ์ผิด', version: '1'})
+  await postAndAssertAccepted(t, auditor, `${edition}/drop`, {words: 'พิมพ์ผิด', version: '1'})
   const {fields} = (await readPageJson(auditor, (await readPageJson(auditor, edition)).again)).form
   t.regex(fields.conditionFound.value, /9 รายการ/)
   await office.issues(await office.amends(id, {severity: 'ร้ายแรง'}))
@@ -180,7 +180,7 @@ test('cancelling an engagement drops the pending amendments and withdrawals of i
   const id = await office.issued()
   await office.answers(id, disagreeingResponse)
   const edition = await office.withdraws(id)
-  await postAccepted(t, chief, `${path}/cancellation`, {
+  await postAndAssertAccepted(t, chief, `${path}/cancellation`, {
     reason: 'สตง. ตรวจแทน',
     version: String((await office.engagement()).version),
   })
@@ -199,15 +199,15 @@ test('changing a finding requires recalling a submitted report, or the governor�
     extractFormErrors((await auditor.client.post(`/audit/findings/${id}/editions/withdrawal`, early)).text),
     /เรียกรายงานคืน/,
   )
-  await postAccepted(t, governor, `${paper}/signature`, acknowledgeDecisionInput)
+  await postAndAssertAccepted(t, governor, `${paper}/signature`, acknowledgeDecisionInput)
   const issued = await readPageJson(governor, `${report}/print`)
-  const up = (edition: string) => postAccepted(t, chief, `${edition}/proposal`, {route: 'governor', note: ''})
+  const up = (edition: string) => postAndAssertAccepted(t, chief, `${edition}/proposal`, {route: 'governor', note: ''})
 
   const refused = await office.withdraws(id)
   t.is((await chief.client.post(`${refused}/issue`, {version: '1'})).status, 409)
   t.is((await auditor.client.post(`${refused}/proposal`, {route: 'governor', note: ''})).status, 403)
-  await postAccepted(t, governor, `${await up(refused)}/signature`, returnForRevisionInput)
-  await postAccepted(t, governor, `${await up(refused)}/signature`, {
+  await postAndAssertAccepted(t, governor, `${await up(refused)}/signature`, returnForRevisionInput)
+  await postAndAssertAccepted(t, governor, `${await up(refused)}/signature`, {
     ...approveInput,
     outcome: 'reject',
     words: 'ให้คงไว้',
@@ -219,12 +219,12 @@ test('changing a finding requires recalling a submitted report, or the governor�
   const asked = await up(withdrawal)
   t.regex(await fetchPageText(governor, asked), /ขอถอนข้อตรวจพบที่ 1.*ได้รับยกเว้นแล้ว/)
   t.is((await auditor.client.get(asked)).status, 200)
-  await postAccepted(t, governor, `${asked}/signature`, approveInput)
+  await postAndAssertAccepted(t, governor, `${asked}/signature`, approveInput)
   t.like(await rowOf(id), {state: 'withdrawn'})
   t.regex(await fetchPageText(chief, `${withdrawal}/print`), /ผู้ว่าราชการจังหวัดได้อนุมัติให้ถอน/)
 
-  await postAccepted(t, office.head, `/audits/findings/${other}/progress`, {words: 'เสร็จแล้ว', percent: '100'})
-  await postAccepted(
+  await postAndAssertAccepted(t, office.head, `/audits/findings/${other}/progress`, {words: 'เสร็จแล้ว', percent: '100'})
+  await postAndAssertAccepted(
     t,
     governor,
     `${await up(await office.amends(other, {dueOn: '30/6/2570'}))}/signature`,

@@ -1,5 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
-import {postAccepted, readPageJson} from '../../../../../support/audit/audit-plans.ts'
+import {postAndAssertAccepted, readPageJson} from '../../../../../support/audit/audit-plans.ts'
 import {setUpAuditedAgency} from '../../../../../support/audit/follow-up.ts'
 
 const evidence = {field: 'files', name: 'หลักฐาน.txt', bytes: Buffer.from('ใบสำคัญ')}
@@ -19,7 +19,7 @@ async function answeredFinding(t: ExecutionContext) {
 
 test('the Today page links to the form for deciding on an extension, which shows the current and requested due dates and the auditee’s reason', async (t) => {
   const {contact, agencyPath, path, htmlOf} = await answeredFinding(t)
-  await postAccepted(t, contact, `${agencyPath}/extension`, {newDueOn: '30/6/2570', words: 'รอใบสำคัญ'})
+  await postAndAssertAccepted(t, contact, `${agencyPath}/extension`, {newDueOn: '30/6/2570', words: 'รอใบสำคัญ'})
   t.true((await htmlOf('/')).includes(`${path}/extension`))
   t.regex(await htmlOf(`${path}/extension`), /31 มีนาคม พ.ศ. 2570.*30 มิถุนายน พ.ศ. 2570.*รอใบสำคัญ.*name="outcome"/s)
   t.regex(await htmlOf(path), /\/extension".*รอใบสำคัญ.*id="parts"/s)
@@ -31,7 +31,7 @@ test('the Today page links to the forms that verify and close a finding, which s
   t.true((await htmlOf('/')).includes(`${path}/verification`))
   t.regex(await htmlOf(`${path}/verification`), /เรียกคืนครบแล้ว.*หลักฐาน\.txt.*name="outcome"/s)
   const version = String((await rowOf(id)).version)
-  await postAccepted(t, auditor, `${path}/verification`, {
+  await postAndAssertAccepted(t, auditor, `${path}/verification`, {
     outcome: 'verified',
     onDay: '15/1/2570',
     words: 'ตรวจครบ',
@@ -43,13 +43,13 @@ test('the Today page links to the forms that verify and close a finding, which s
 
 test('a finding that awaits verification shows that state once, in its header', async (t) => {
   const {chief, head, agencyPath, path, htmlOf} = await answeredFinding(t)
-  await postAccepted(t, head, `${agencyPath}/progress`, {words: 'ครบ', percent: '100'})
+  await postAndAssertAccepted(t, head, `${agencyPath}/progress`, {words: 'ครบ', percent: '100'})
   t.is((await readPageJson(chief, path)).badge.label, 'รอยืนยันผล')
   t.is((await htmlOf(path)).match(/รอยืนยันผล/g)?.length, 1)
 })
 
 test('an agency’s request for a deadline extension appears in the requests section of the chief auditor’s Today page', async (t) => {
   const {chief, contact, agencyPath, path} = await answeredFinding(t)
-  await postAccepted(t, contact, `${agencyPath}/extension`, {newDueOn: '30/6/2570', words: 'รอใบสำคัญ'})
+  await postAndAssertAccepted(t, contact, `${agencyPath}/extension`, {newDueOn: '30/6/2570', words: 'รอใบสำคัญ'})
   t.like((await chief.client.getJson('/')).json().queue, [{section: 'request', href: `${path}/extension`}])
 })

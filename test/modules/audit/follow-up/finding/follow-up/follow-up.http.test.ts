@@ -2,7 +2,7 @@ import test from 'ava'
 import fc from 'fast-check'
 import {newId} from '#lib'
 import {runJobs} from '#services/jobs'
-import {extractFormErrors, postAccepted, readPageJson} from '../../../../../support/audit/audit-plans.ts'
+import {extractFormErrors, postAndAssertAccepted, readPageJson} from '../../../../../support/audit/audit-plans.ts'
 import {writeFixture} from '../../../../../support/audit/findings.ts'
 import {findingResponseInput, setUpAuditedAgency} from '../../../../../support/audit/follow-up.ts'
 import {countQueries} from '../../../../../support/queries.ts'
@@ -27,8 +27,8 @@ test('a finding can be closed only after a response, a progress report, evidence
   t.false((await auditor.client.get(audit)).text.includes(`${audit}/verification`))
   await answered(finding)
   t.is((await auditor.client.post(`${audit}/closure`, {words: 'จบ', version: '4'})).status, 409)
-  await postAccepted(t, contact, `${agency}/progress`, {words: 'เรียกแล้วครึ่งหนึ่ง', percent: '50'})
-  await postAccepted(t, head, `${agency}/progress`, {words: 'ครบ', percent: '100'})
+  await postAndAssertAccepted(t, contact, `${agency}/progress`, {words: 'เรียกแล้วครึ่งหนึ่ง', percent: '50'})
+  await postAndAssertAccepted(t, head, `${agency}/progress`, {words: 'ครบ', percent: '100'})
   let row = await rowOf(finding)
   t.is(row.state, 'in-progress')
   t.is(row.doneReportedOn, '2027-01-15')
@@ -45,11 +45,11 @@ test('a finding can be closed only after a response, a progress report, evidence
   t.is(row.verifiedOn, '2027-01-15')
   t.is(row.returned, 1_250_050)
   t.is((await contact.client.post(`${audit}/closure`, {words: 'จบ', version: String(row.version)})).status, 404)
-  await postAccepted(t, chief, `${audit}/closure`, {words: 'แก้ไขครบ', version: String(row.version)})
+  await postAndAssertAccepted(t, chief, `${audit}/closure`, {words: 'แก้ไขครบ', version: String(row.version)})
   row = await rowOf(finding)
   t.deepEqual([row.state, row.closedOn, row.closureVerified], ['closed', '2027-01-15', 1])
   t.is((await contact.client.post(`${agency}/progress`, {words: 'ก', percent: '50'})).status, 409)
-  await postAccepted(t, chief, `${audit}/reopening`, {words: 'เกิดซ้ำ', version: String(row.version)})
+  await postAndAssertAccepted(t, chief, `${audit}/reopening`, {words: 'เกิดซ้ำ', version: String(row.version)})
   row = await rowOf(finding)
   t.deepEqual([row.state, row.closedOn, row.closureVerified, row.verifiedOn], ['in-progress', null, 0, null])
   const told = JSON.stringify(await readPageJson(contact, agency))
@@ -92,7 +92,11 @@ test('a finding without a response can be verified once the response period has 
     'given more time',
   )
   await bring({responseDueOn: '2027-01-14'})
-  await postAccepted(t, chief, `${audit}/closure`, {words: 'จบ', unreturnedReason: 'ผ่อนชำระ', version: await version()})
+  await postAndAssertAccepted(t, chief, `${audit}/closure`, {
+    words: 'จบ',
+    unreturnedReason: 'ผ่อนชำระ',
+    version: await version(),
+  })
   t.is((await rowOf(finding)).state, 'closed')
 })
 
@@ -110,7 +114,7 @@ test('the auditee requests an extension with a reason, and only the chief audit 
   const granted = {outcome: 'grant', newDueOn: '31/5/2570', words: 'ให้สองเดือน', version}
   t.is((await auditor.client.post(`${audit}/extension`, granted)).status, 403)
   t.is((await chief.client.post(`${audit}/extension`, {...granted, newDueOn: ''})).status, 422)
-  await postAccepted(t, chief, `${audit}/extension`, granted)
+  await postAndAssertAccepted(t, chief, `${audit}/extension`, granted)
   const row = await rowOf(finding)
   t.deepEqual([row.dueOn, row.extensionAskedOn], ['2027-05-31', null])
   t.is((await chief.client.post(`${audit}/extension`, {...granted, version: String(row.version)})).status, 409)
@@ -123,14 +127,18 @@ test('a finding cannot be reopened once its engagement is closed', async (t) => 
   const audit = `/audit/findings/${finding}`
   const version = async () => String((await rowOf(finding)).version)
   await auditor.client.upload(`${audit}/verification`, {...seen, version: await version()}, evidence)
-  await postAccepted(t, chief, `${audit}/closure`, {words: 'จบ', unreturnedReason: 'ผ่อนชำระ', version: await version()})
+  await postAndAssertAccepted(t, chief, `${audit}/closure`, {
+    words: 'จบ',
+    unreturnedReason: 'ผ่อนชำระ',
+    version: await version(),
+  })
   await bring({state: 'closed', closedOn: '2027-01-15'})
   t.is((await chief.client.post(`${audit}/reopening`, {words: 'เกิดซ้ำ', version: await version()})).status, 409)
 })
 
 test('an external body’s finding is registered, answered by the auditee, and followed up in the same list as internal findings', async (t) => {
   const {auditor, contact, head, stranger, governor, agency, rowOf} = await setUpAuditedAgency(t)
-  const path = await postAccepted(t, auditor, '/audit/findings/others', {
+  const path = await postAndAssertAccepted(t, auditor, '/audit/findings/others', {
     source: 'state-audit-office',
     sourceLetter: 'ตผ 0053/12',
     issuedOn: '5/1/2570',
@@ -153,8 +161,8 @@ test('an external body’s finding is registered, answered by the auditee, and f
   t.is(board.items[0].from, 'สำนักงานการตรวจเงินแผ่นดิน')
   t.is((await auditor.client.get(path)).status, 200)
   t.is((await stranger.client.get(`/audits/findings/${id}`)).status, 404)
-  await postAccepted(t, contact, `/audits/findings/${id}/response`, findingResponseInput())
-  await postAccepted(t, head, `/audits/findings/${id}/confirmation`, {version: '1'})
+  await postAndAssertAccepted(t, contact, `/audits/findings/${id}/response`, findingResponseInput())
+  await postAndAssertAccepted(t, head, `/audits/findings/${id}/confirmation`, {version: '1'})
   t.is((await rowOf(id)).state, 'responded')
   const home = (await readPageJson(governor, '/')).awaits.map(({label}: {label: string}) => label)
   t.true(home.includes('ข้อตรวจพบเกินกำหนด: สำนักงานคลังจังหวัดมุกดาหาร'))
@@ -183,14 +191,14 @@ test('an external body’s finding is corrected with a reason, and a concurrent 
     damage: '',
     toReturn: '1,000',
   }
-  const path = await postAccepted(t, auditor, '/audit/findings/others', typed)
+  const path = await postAndAssertAccepted(t, auditor, '/audit/findings/others', typed)
   const finding = path.split('/').at(-1) ?? ''
   const place = (await readPageJson(auditor, path)).correct
   t.is(place, `${path}/correction`)
   t.regex((await auditor.client.get(place)).text, /value="มท 0302\/1"/)
   t.is((await auditor.client.post(place, {...typed, agencyId: agency, reason: '', version: '1'})).status, 422)
   t.is((await auditor.client.post(place, {...typed, reason: 'ก', version: '1'})).status, 409, 'nothing differs')
-  await postAccepted(t, auditor, place, {
+  await postAndAssertAccepted(t, auditor, place, {
     ...typed,
     agencyId: agency,
     toReturn: '2,000',
@@ -205,8 +213,8 @@ test('an external body’s finding is corrected with a reason, and a concurrent 
   const event = await deps.db.selectFrom('event').select('id').where('type', '=', 'audit.finding.corrected').execute()
   t.is(event.length, 1)
   t.true(JSON.stringify((await readPageJson(governor, path)).history).includes('เลือกหน่วยผิด'))
-  await postAccepted(t, contact, `/audits/findings/${finding}/response`, findingResponseInput())
-  await postAccepted(t, head, `/audits/findings/${finding}/confirmation`, {version: '1'})
+  await postAndAssertAccepted(t, contact, `/audits/findings/${finding}/response`, findingResponseInput())
+  await postAndAssertAccepted(t, head, `/audits/findings/${finding}/confirmation`, {version: '1'})
   const {version} = await rowOf(finding)
   const moved = await auditor.client.post(place, {
     ...typed,
@@ -377,7 +385,7 @@ test('no sequence of actions closes an unverified finding, verifies one that may
 test('the findings are exported by a job', async (t) => {
   const {deps, auditor, issued} = await setUpAuditedAgency(t)
   await issued()
-  const job = await postAccepted(t, auditor, '/audit/findings/export', {form: 'xlsx', list: ''})
+  const job = await postAndAssertAccepted(t, auditor, '/audit/findings/export', {form: 'xlsx', list: ''})
   await runJobs(deps)
   t.regex((await auditor.client.get(job)).text, /href="\/files\//)
 })
