@@ -34,7 +34,7 @@ const linksOn = (html: string, kind = ''): string[] =>
     .filter((href) => !/[0-9A-Z]{26}|\d{4}$|^\/help\/|\/rules\/.+\//.test(href))
 
 /**
- * Creates a separate database with the example province. On a server, `seeded` would give both offices the same
+ * Creates a separate database with the example province. On a server, `createSeededTestDeps` would give both offices the same
  * database.
  */
 async function province() {

@@ -29,7 +29,7 @@ test('a test’s file name and marks determine which part of the suite runs it',
     ['test/browser/a.test.ts', [], 'browser-rest'],
     ['test/browser/every-page-thai.test.ts', [], 'every-page'],
   ]
-  const declarations = {quick: 'quick(test)', slow: 'inLibreOffice(test)', server: 'onBoth(test)'}
+  const declarations = {quick: 'quick(test)', slow: 'testIfLibreOfficeInstalled(test)', server: 'onBoth(test)'}
   for (const [file, marks, part, onMariadb] of cases) {
     const source = marks.map((mark) => declarations[mark]).join()
     t.is(findSuitePart(file, new Set(marks)), part, file)

@@ -27,7 +27,7 @@ onceOf(test)(
   async (t) => {
     t.timeout(900_000)
     for (const today of ['2026-10-01', '2027-08-28']) {
-      // `writeExample` is wrapped in a new function, because `seeded` would otherwise reuse the example cached for the
+      // `writeExample` is wrapped in a new function, because `createSeededTestDeps` would otherwise reuse the example cached for the
       // default date.
       const deps = await createSeededTestDeps(t, (empty) => writeExample(empty), {demo: true, today})
       t.deepEqual(await columnsAfterToday(deps), [], today)

@@ -85,7 +85,7 @@ test('a breach is reported in time with the known facts, then supplemented, and 
 test('when only the number of data subjects is missing, the breach page asks for just that number', async (t) => {
   const {guardian} = await setUpDataProtectionOffice(t)
   const path = locationHeader(await guardian.postJson(`${dataBreachesUrl}/new`, {...whole, persons: ''}))
-  t.regex((await guardian.get(path)).text, /หนังสือแจ้งเหตุยังขาด: จำนวนเจ้าของข้อมูลโดยประมาณ</)
+  t.regex((await guardian.get(path)).text, /หนังสือแจ้งเหตุยังขาดข้อมูลต่อไปนี้: จำนวนเจ้าของข้อมูลโดยประมาณ</)
 })
 
 test('a breach notice that is one minute late requires a reason, which is printed in the notice', async (t) => {
