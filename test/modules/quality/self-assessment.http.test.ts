@@ -104,7 +104,7 @@ test('concurrent edits to different rows of the scoring table are both saved, an
   t.deepEqual(scores.slice(0, 2), ['3', '5'])
   const both = await auditor.client.post(`${own}/scores`, {...untouched, [`score-${one}`]: '4'})
   t.is(both.status, 422)
-  t.regex(extractFormErrors(both.text), /หัวหน้าตรวจสอบ แก้ไขข้อนี้หลังจากที่ท่านเปิดหน้า คะแนนปัจจุบันคือ 3/)
+  t.regex(extractFormErrors(both.text), /หัวหน้าตรวจสอบ แก้ไขข้อนี้หลังจากที่ท่านเปิดหน้านี้ คะแนนปัจจุบันคือ 3/)
 })
 
 test('invalid scores are reported row by row, and the scoring table keeps the input', async (t) => {

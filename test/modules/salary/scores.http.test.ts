@@ -149,6 +149,6 @@ test('the preview shows the unreleased appraisal total or earlier imported score
   await upload(hr, round, 'ชื่อ-สกุล,คะแนน', 'มานะ อดทน,70')
   const {html} = await uploadAndPreview(hr, `${round}/scores`, ['ชื่อ-สกุล,คะแนน', 'วีระ ขยันยิ่ง,91', 'มานะ อดทน,80'])
   t.regex(html, /วีระ ขยันยิ่ง: ผู้ประเมินให้คะแนนในแบบประเมินไว้ 80.00/)
-  t.regex(html, /มานะ อดทน: แทนคะแนนเดิม 70.00/)
+  t.regex(html, /มานะ อดทน: ระบบจะใช้คะแนนนี้แทนคะแนนเดิม \(70.00\)/)
   t.notRegex(html, /มานะ อดทน: [^<]*เฉพาะในการเลื่อนรอบนี้/)
 })
