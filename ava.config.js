@@ -5,7 +5,8 @@ const named = process.argv.some((argument) => argument.includes('test/browser'))
 export default {
   extensions: {ts: 'module'},
   files: process.env.TEST_FILES ? ['test/together.ts'] : ['test/**/*.test.ts', ...(named ? [] : ['!test/browser/**'])],
-  // as in `test/together.ts`; the replay would take one test's writes for another's
+  // Run tests one at a time, as `test/together.ts` does. `test/support/replay.ts` repeats each request as unauthorised
+  // users and watches for database writes. With concurrent tests, it would blame one test's writes on another.
   serial: true,
   timeout: '10m',
   nodeArguments: ['--import=./src/quick-start.js', '--import=./src/lib/polyfills.ts'],

@@ -1,5 +1,6 @@
-// Compares changes and their trail records with the machine's bare fdatasync, on the embedded database with synchronous
-// FULL. Sixteen people make changes at once and share commits; then one person makes them one after another.
+// Measures how fast changes and their audit events are committed, compared with a plain fdatasync call. It uses the
+// embedded database with `synchronous = FULL`. First 16 users write concurrently and share commits; then one user
+// writes sequentially.
 import {closeSync, fdatasyncSync, mkdtempSync, openSync, rmSync, writeSync} from 'node:fs'
 import {join} from 'node:path'
 import {buildAbility, consoleActor, migrate, openDatabase, transact} from '#core'

@@ -8,7 +8,10 @@ import {type Deps, isDatabaseServer} from '#core'
  */
 type OwnColumns = Record<string, RawBuilder<unknown>>
 
-/** Adds `count` copies of the rows that meet a condition, taking these in turn. */
+/**
+ * Inserts `count` new rows into a table by copying the rows that match `where`, cycling through them as often as
+ * needed.
+ */
 export async function copyRows(
   {db}: Deps,
   table: string,

@@ -30,7 +30,7 @@ const officialsWithAccount = new Set(
 )
 for (let at = 0; at < people; at++) {
   const {id = null, unitId = null} = officials[at % officials.length] ?? {}
-  // one in ten has a role in an agency
+  // Make every tenth user the head of a unit. The others have no role.
   await createTestPerson(deps, {
     officialId: officialsWithAccount.has(id) ? null : id,
     unitId,

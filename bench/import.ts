@@ -1,5 +1,5 @@
-// Compares the import of a personnel workbook, with all checks and the trail, with reading its cells and simply
-// inserting them.
+// Benchmarks the full import of a personnel workbook, including validation and audit events. The baseline only reads
+// the cells and inserts them into one table.
 
 import {execFileSync} from 'node:child_process'
 import {copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync} from 'node:fs'

@@ -27,7 +27,7 @@ const teardowns: (() => unknown)[] = []
 const t = {teardown: (close: () => unknown) => teardowns.push(close)} as unknown as Parameters<typeof serve>[0]
 const serverMs = createCpuTimeReader(process.env.BENCH_SERVER_PID ? [Number(process.env.BENCH_SERVER_PID)] : [])
 
-/** Addresses on a page, without those of single records and of files. */
+/** Extracts the paths that a page links to, leaving out links to individual records and to files. */
 const linksOn = (html: string, kind = ''): string[] =>
   [...html.matchAll(new RegExp(`<a ${kind}[^>]*?href="(/[^"?#.]*)"`, 'g'))]
     .map(([, href]) => href ?? '')
@@ -89,8 +89,8 @@ for (const {account} of demoPeople) {
     if (menu.includes(page)) for (const href of linksOn(text)) pages.add(href)
     const first = (await open(large, page)).ms
     const times = {page, account, small: ms, large: first, first}
-    // A page seen for the first time is always measured again, because the first request also loads its code, which
-    // would hide the growth.
+    // Always measure a page again after its first visit. That first request also loads the page's code, which would
+    // hide how much slower the page is with the large data set.
     let isNew = !measured.some((each) => each.page === page)
     for (let time = 0; time < repeats && (isNew || growthOf(times) > notableGrowth); time++) {
       times.small = Math.min(times.small, (await open(small, page)).ms)

@@ -44,7 +44,7 @@ export function reportBenchmark({name, ratio, limit, atLeast, detail}: Benchmark
 
 type Package = {scripts: {start: string}}
 
-/** The flags that `npm start` passes to node in a tree of the program. */
+/** Reads the Node.js flags of the `npm start` script from the Mukda checkout in the folder `tree`. */
 export function readStartFlags(tree: string): string[] {
   const {scripts} = JSON.parse(readFileSync(join(tree, 'package.json'), 'utf8')) as Package
   return scripts.start.split(' ').filter((word) => word.startsWith('--'))

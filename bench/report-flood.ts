@@ -20,7 +20,10 @@ const internalPages = ['/', '/personnel/officials']
 const complaintBody = (at: number, ticket: string) =>
   new URLSearchParams({title: 'ร้องเรียน', category: 'other', signed: 'no', what: `${'ข้อความ'.repeat(50)} ${at}`, ticket})
 
-/** Creates a flood that repeatedly submits the form with one captured ticket, without waiting for responses. */
+/**
+ * Creates a load generator that submits the public complaint form repeatedly, without waiting for responses. Every
+ * submission reuses the same value of the form's `ticket` field.
+ */
 function createFlood(port: number, ticket: string) {
   const statuses = new Map<string, number>()
   const sockets = Array.from({length: 20}, () =>

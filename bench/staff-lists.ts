@@ -63,7 +63,8 @@ async function measure({url, cookies: [cookie]}: FilledDatabase): Promise<void> 
       })
     }
     for (const query of arranged) {
-      // The first opening reads all rows. Later ones find the rows in the cache, until a file changes.
+      // Time the first request separately, because it loads all rows. Later requests use the cache until a personnel
+      // file changes.
       const first = await time(`${plain}?${query}`)
       const ratios: number[] = []
       for (let round = 0; round < 60; round++) ratios.push((await time(`${plain}?${query}`)) / (await time(plain)))

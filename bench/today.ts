@@ -26,7 +26,7 @@ async function office(officials: number): Promise<Deps> {
   return deps
 }
 
-/** The median time of each page, opened in turn. */
+/** Requests the pages in turn for many rounds, and returns each page's median response time in milliseconds. */
 async function timesOf(client: Client, ...paths: string[]): Promise<number[]> {
   const taken = paths.map((): number[] => [])
   for (let round = 0; round < warmUpRounds + rounds; round++)

@@ -4,9 +4,9 @@ import fs from 'node:fs'
 import module from 'node:module'
 import {join} from 'node:path'
 
-// The build is skipped when npm installs dependencies in a clone of Mukda, because a clone runs its sources directly.
-// Running this script as `prepack` would not work: when another project installs Mukda from a Git URL, npm runs only
-// `prepare`. That case is recognised by npm's project folder being the other project's.
+// Skip the build when npm is only installing dependencies in a clone of Mukda, which runs from its sources. Do build
+// when another project installs Mukda from a Git URL; npm's project folder is then that project's. npm runs only
+// `prepare` in that case, which is why this cannot be a `prepack` script.
 const {npm_command: command, npm_config_local_prefix: project, npm_package_json: manifest} = process.env
 const isOwnProject = project && join(project, 'package.json') === manifest
 if (isOwnProject && command !== 'pack' && command !== 'publish') process.exit(0)

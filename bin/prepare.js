@@ -15,5 +15,5 @@ function installNodeLauncher() {
 }
 
 installNodeLauncher()
-// The build runs in a new process, so that the launcher chooses its Node.js.
+// Run the build in a new process, so that the `node` launcher installed above decides which version of Node.js runs it.
 execSync('node --disable-warning=ExperimentalWarning bin/build.js', {stdio: 'inherit'})

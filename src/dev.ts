@@ -26,7 +26,8 @@ function watchFiles(onChange: (file: string) => void): FSWatcher[] {
   return [...roots, ...(recursive ? [] : roots.flatMap(listSubfolders))].map((folder) =>
     watch(folder, {recursive}, (event, name) => {
       const file = join(folder, name ?? '')
-      // Windows also reports that a file was read
+      // Windows also fires a change event when a file is only read. Ignore the event if the file's change time shows no
+      // new modification.
       const isSame = event === 'change' && (statSync(file, {throwIfNoEntry: false})?.ctimeMs ?? since) < since
       if (!isSame && !editorFile.test(basename(file))) onChange(file)
     }),

@@ -71,7 +71,8 @@ for (const who of insiderAccounts)
       t.log(`${player.accepted.length} forms accepted, ${player.accounts.size} accounts, gains: ${[...oracle.gained]}`)
       t.deepEqual(faults, [])
       t.not(oracle.gained.size, 0)
-      // With another seed, an earlier move may make a form unavailable before that form is tried.
+      // The remaining assertions hold only for the default random seed. With another seed, an earlier action may make
+      // an expected form unavailable before it is tried.
       if (seed !== usualSeed) return
       t.deepEqual(
         expected[who].gains.filter((kind) => !oracle.gained.has(kind)),

@@ -20,8 +20,8 @@ const listImports = (found: {path: string; target: string}[]) => list(found.map(
 const layers = ['app', 'example', 'modules', 'services', 'web', 'core', 'lib']
 
 /**
- * Matches nested folders that have their own import alias, so that the nested folder and its parent can be loaded
- * independently.
+ * Matches the subfolders that have their own import alias, such as `core/rules`. These tests treat each as separate
+ * from its parent folder, because either can be loaded without the other.
  */
 const nested = /^src\/(lib\/sheets\/parse|lib\/[a-z-]+|core\/rules\/engine|core\/rules|web\/fields|web\/charts)\//
 
@@ -185,7 +185,8 @@ test('only transaction.ts and the code that fills, migrates or probes the databa
 })
 
 test('stored JSON is read with readJson, so only the listed files call JSON.parse', (t) => {
-  // Apart from the reader itself, these parse requests, uploads, backups, configuration, shipped files or values in memory.
+  // `stored-json.ts` implements `readJson` itself. The other files parse JSON that does not come from a database
+  // column: requests, uploads, backups, configuration, shipped files or values in memory.
   const allowed = [
     'src/app/cli/import.ts',
     'src/app/cli/rules.ts',

@@ -173,8 +173,8 @@ const afterCrawl = (title: string, check: (t: ExecutionContext, result: Awaited<
   })
 
 /**
- * Pages that accounts can open beyond their roles: through a committee seat or an assignment, or because the example
- * has data to print.
+ * Pages that these demo accounts can open although their roles alone would not allow it. The access comes from the
+ * demo's records: a committee seat, an assignment, or data that is available to print.
  */
 const byRecords: [RegExp, TestAccountName[]][] = [
   [
@@ -203,7 +203,7 @@ afterCrawl('each role can open exactly the pages listed for it, as HTML and as J
     const isAllowed =
       isAccountAllowed(may, account) ||
       byRecords.some(([pages, people]) => pages.test(path) && people.includes(account))
-    // A 303 redirects users to their own page.
+    // Status 303 also counts as success, because some URLs redirect each user to their own page.
     const opened = shut.includes(path) ? [409] : [200, 303]
     const expected = isAllowed ? opened : [403, 404]
     return statuses.some((status) => !expected.includes(status))

@@ -50,8 +50,8 @@ const places: Record<string, [reader: string, address: (id: string) => string]> 
 }
 
 /**
- * Document types that mention no one whose record could change. The tests of consumer disputes and permit applications
- * cover them.
+ * Document types that need no check here, because they mention no person whose record could change after issue. The
+ * tests of consumer disputes and permit applications cover them.
  */
 const ofTheCounter = [
   ...['consumer-evidence', 'mediation-invitation', 'mediation-record', 'consumer-agreement', 'consumer-referral'],

@@ -91,7 +91,8 @@ for (const format of releasedFormats.filter((each) => each > 1))
     await opensWhole(t, format)
   })
 
-// Format 1 passes through every migration, so this upgrade also runs on MariaDB for every change.
+// Upgrading from format 1, the oldest, runs every migration. This test therefore also runs on MariaDB for every code
+// change.
 onBoth(test)(
   'a database of format 1 upgrades without losing data, and its search keys and index are rebuilt',
   async (t) => {

@@ -27,7 +27,10 @@ const distinct = <T>(items: T[], keyOf: (item: T) => unknown) => [
   ...new Map(items.map((item) => [JSON.stringify(keyOf(item)), item])).values(),
 ]
 const releases = releasedFormats.map(loadReleasedRules)
-/** Every edition of every rule, parsed as it is for an export and for the database. */
+/**
+ * Every distinct edition of each compliance rule in Mukda's releases. Each is parsed with `ruleSchema`, like a rule
+ * that is exported or stored in the database.
+ */
 const editions = distinct(
   releases.flatMap(({interim, rules}) => [...interim, ...rules]),
   ({file, cases}) => [file, cases],

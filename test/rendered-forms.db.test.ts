@@ -22,8 +22,8 @@ const otherStale = ['official.form', 'order.problem', 'import.problem'].map((are
 const absentField = {field: 'absent', message: {key: 'form.pageIncomplete'}}
 
 /**
- * A test module that rejects any form posted with `probe`, with an error at a non-existent field, and returns the
- * record's version in a header.
+ * A test module that forces a validation error on any form posted with a `probe` value. The error refers to a field
+ * that the form does not have. The module also returns the record's version in the `version` response header.
  */
 const probing = (router: Router): Module => ({
   name: 'probing',
@@ -98,7 +98,8 @@ async function fillAndSend({user, form}: FoundForm) {
 const intended = [
   // A button without fields, which nothing can make invalid.
   '/account/calendar does not say why it is refused',
-  // The error names a field that must be filled in on the report's own page.
+  // This form's error refers to `achievements`, a field that is not on the form. The user fills it in on the report's
+  // own page.
   '/agreements/{id}/reports/{period}/sending lacks achievements',
   // The note autosaves, and sends its previous text instead of a version.
   "/meetings/{id}/items/{item}/note sends version '' for 0",
@@ -164,12 +165,14 @@ onceOf(test)(
       const {version} = probe.headers
       if (version) versioned++
       const sent = form.fields.filter(({name}) => name === 'version').map(({value}) => value)
-      // The `probe` middleware normally forces a known error. Public pages are handled before that middleware runs, so
-      // their forms are rejected for their empty fields instead.
+      // A rejected form must say why. The test's `probe` middleware normally injects a known error message to look for.
+      // Public pages are handled before that middleware, so for them look for the error list that their empty fields
+      // cause.
       const saysWhy = probe.body.includes(version === undefined ? 'id="errors"' : thai(absentField.message.key))
       const isStale = message === thai('refusal.changed') || (sent.length === 0 && otherStale.includes(message))
       const faults = [
-        // A group of choices counts as present even when it has no options.
+        // Also look for each missing field by its HTML ID. A group of choices with no options has no inputs, but still
+        // counts as being on the page.
         ...unseen.filter((name) => !probe.body.includes(`id="f-${name}"`)).map((name) => `lacks ${name}`),
         ...(version && String(sent) !== version ? [`sends version '${sent}' for ${version}`] : []),
         ...(saysWhy ? [] : ['does not say why it is refused']),

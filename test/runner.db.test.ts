@@ -34,7 +34,8 @@ onceOf(test)('the harness fails a test that submits a form with no effective per
   t.is((await add('21/1/2570')).status, 303)
   t.is((await deps.db.selectFrom('account').select('id').execute()).length, 1, 'the strangers have left')
 
-  // No other test combines these roles, so the harness has not yet checked this combination in this process.
+  // The harness checks that unauthorised users are refused, but only once per process for each combination of roles.
+  // Use a combination that no other test has, so that the check runs here.
   await createTestPerson(deps, {roles: ['centre-contact', 'front-office', 'privacy-officer']})
   deps.abilityOf = async () => admin.caller.ability
   await t.throwsAsync(add('22/1/2570'), {message: /must refuse.*a colleague.*"event"/})

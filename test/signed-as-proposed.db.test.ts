@@ -29,8 +29,8 @@ import {
 import {sampleScanUpload} from './support/services/pen-office.ts'
 
 /**
- * A document that awaits its last signature. `isNew` returns whether the archived or effective version includes the
- * change.
+ * A test fixture for a document that awaits its last signature. `change` edits the document's source data while it
+ * waits. `isNew` tells whether the version that was then archived or put into effect contains that edit.
  */
 type Waiting = {
   deps: Deps

@@ -50,7 +50,10 @@ async function startAndRead(cwd: string): Promise<Map<string, string>> {
   }
 }
 
-/** The pages of a first visit and their assets, by path. */
+/**
+ * Goes through the initial setup as a first visitor. Returns the text of each page and asset that was loaded, keyed by
+ * path.
+ */
 async function readPages(origin: string, code: string): Promise<Map<string, string>> {
   const pages = new Map<string, string>()
   async function open(path: string, cookie = '') {

@@ -14,7 +14,10 @@ const unitCount = 51
 /** The three units whose officials the benchmark's user is permitted to see. */
 const readersUnits = [8, 19, 37].map((at) => syntheticId('V', at))
 
-/** Some hundred given names made of two parts, as most are, so that many begin alike. */
+/**
+ * The first halves of invented given names. They are combined with `givenEnds` into 400 names. Most real given names
+ * also have two parts, so many share the same beginning.
+ */
 const givenBegins = [
   'สม',
   'วิ',

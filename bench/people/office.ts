@@ -26,7 +26,10 @@ const mix = demoPeople.flatMap(({account}) => Array<string>(shares[account] ?? 1
  */
 const stride = 37
 
-/** The period of the user mix: users whose indexes differ by this number copy the same demo account. */
+/**
+ * Simulated users copy the demo accounts in a repeating pattern of this length. Users `n` and `n + userMixLength` copy
+ * the same account.
+ */
 export const demoAccountRotationLength = mix.length
 
 /** Builds an ID that is the same in every run, so that planned URLs still find their records. */

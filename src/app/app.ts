@@ -62,7 +62,8 @@ export function createApp(
   app.use(requireSameOrigin(deps.config))
   app.use(portalsMiddleware(deps, fileLimitMiddleware(deps)))
   app.use(authenticate(deps))
-  // This runs after the session is loaded, so that the read cache is never older than the user's permissions.
+  // Let GET requests use the read cache. This must come after the session is loaded, so that cached data is never older
+  // than the user's permissions.
   app.use((ctx, next) => (ctx.method === 'GET' ? runReadOnlyRequest(next) : next()))
   app.use(bodyMiddleware({fileMegabytes: maxUploadFileMegabytes}))
   if (countsTasks) app.use(navCountsMiddleware(deps)).use(hideEmptyInboxes(deps))

@@ -6,8 +6,8 @@ import {basename, dirname, join, relative} from 'node:path'
 import {setTimeout as pause} from 'node:timers/promises'
 
 /**
- * The folders included in the fingerprint. Templates are included, because issued documents are stored as they were
- * rendered.
+ * The folders that are hashed to tell whether the cached demo data is out of date. `views` is included, because the
+ * demo stores documents that were rendered from its templates.
  */
 const programFolders = ['src', 'migrations', 'rules', 'views']
 
@@ -64,7 +64,10 @@ export async function prepareFolderOnce(folder: string, write: FolderWriter): Pr
   await rename(unfinished, folder)
 }
 
-/** Replaces the database and secret in `dataDir` by prepared ones. `write` runs only for a new fingerprint. */
+/**
+ * Resets the demo by copying a cached database and secret file into `dataDir`. If no cached copy exists for
+ * `fingerprint`, `write` is first called to create one.
+ */
 export async function resetDemoData(dataDir: string, fingerprint: string, write: FolderWriter): Promise<void> {
   const copies = join(dataDir, 'prepared')
   const copy = join(copies, fingerprint)

@@ -70,8 +70,8 @@ async function start(): Promise<void> {
 async function writeProvince(config: Config, today: string): Promise<void> {
   const failure = await runWorker({...config, today})
   if (!failure) return writeFileSync(join(config.dataDir, dayFile), today)
-  // Prefer a fallback date before today. Demo data generated for an earlier date can be brought up to date, but data
-  // for a later date would contain events from the future.
+  // Generating the demo data for today failed, so retry with a fixed date, preferably an earlier one. Data for an
+  // earlier date can be brought up to date, but data for a later date would contain future events.
   const fallback = today < exampleDay ? firstDay : exampleDay
   if (today === fallback) throw failure
   // The demo data goes through the real legal checks. Generating it for a distant date can therefore fail, because its

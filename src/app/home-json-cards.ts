@@ -7,7 +7,9 @@ import {addDays, type Day, daysBetween, formatDay, formatNumber, weekdayOf} from
 import {findNavEntry, type NavEntry} from '#web'
 import type {TodayPageContext} from './today.page.ts'
 
-/** How many rows of each card are in `rows`; the others are in `more`. */
+/**
+ * How many items each card on the home page shows at first. These go in the card's `rows`, and the rest go in `more`.
+ */
 const maxCardRows = {toSign: 5, first: 5, queues: 8, coming: 5, figures: 4}
 
 const weeksShown = 4
@@ -46,8 +48,8 @@ export function buildLegacyHomeCards(found: CardData, reader: TodayPageContext) 
   }
 
   const openSteps = firstSteps.flatMap(({rows}) => rows.flatMap(({href, isDone}) => (isDone ? [] : href)))
-  // Tasks that duplicate an item of a setup checklist are normally dropped. The administrator's installation tasks are
-  // kept, because the released JSON API includes them.
+  // Drop a task if the setup checklist already has an open item for the same page. Keep the administrator's
+  // installation tasks, because the published JSON API includes them.
   const repeatsStep = ({href, count, dueOn, about}: Task) =>
     count === undefined && !dueOn && openSteps.includes(href) && about?.key !== 'health.first.about'
   const all = filterActionableTasks(tasks)

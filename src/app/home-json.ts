@@ -13,7 +13,10 @@ const daysAhead = 14
 
 type Item = {label: string; note: string | null; href: string; tone: string}
 
-/** Matches the labels of tasks that the released API lists in the `awaits` field although they have no count. */
+/**
+ * The home page's JSON lists tasks that have a count under `awaits`. For compatibility with the published API, tasks
+ * whose label key matches this pattern are listed there too.
+ */
 const awaitsLabels = /\.tile\b|^(minutes\.remarkTile|personnel\.first|health)\b/
 
 const isInAwaits = ({count, label}: Task) => count !== undefined || awaitsLabels.test(label.key)

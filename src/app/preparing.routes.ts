@@ -39,7 +39,8 @@ export function createDemoProgressApp(config: Config, progress: () => DemoProgre
     const title = t('preparing.title')
     const {step, percent} = progress()
     ctx.status = 503
-    // The browser reloads until the real application answers. Without `url`, it would only scroll to a `#fragment`.
+    // The `Refresh` header makes the browser reload until the application has started. It needs an explicit `url`.
+    // Otherwise, if the address has a `#fragment`, the browser would only scroll there instead of reloading.
     ctx.set({'Retry-After': retrySeconds, Refresh: `${retrySeconds}; url=${ctx.href}`})
     if (ctx.path === '/health') ctx.body = {status: 'preparing'}
     else if (wantsJson(ctx)) ctx.body = {error: {kind: 'unavailable', message: title, fields: {}}, step, percent}

@@ -22,8 +22,8 @@ import {createWorkerPool} from './workers.ts'
 const firstPageMs = 300
 
 /**
- * Options for `serve`. `listening` is a server that already has the port; it is reused so that no connection is refused
- * during the switch.
+ * Options for `serve`. `listening` is an HTTP server that is already listening on the port. The application takes it
+ * over instead of reopening the port, so that no connection is refused in between.
  */
 type Options = {listening?: Server; beforeJobs?(deps: Deps): Promise<void>}
 

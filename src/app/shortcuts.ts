@@ -2,7 +2,10 @@
 import {type Action, type Caller, canSome, type Role, type Subject, type Translate} from '#core'
 import type {Task} from '#services/tasks'
 
-/** `href` returns null for somebody who may not open the page, as when its module is switched off. */
+/**
+ * A shortcut on the Today page. `href` returns null if the user may not open the target page, for example because its
+ * module is switched off.
+ */
 type Shortcut = {label: string; icon: string; href(caller: Caller, tasks: readonly Task[]): string | null}
 
 const maxShortcuts = 3

@@ -1,4 +1,5 @@
-// Today: three shortcuts for the reader's role, and one queue of the work of all modules.
+// The Today page, which shows three shortcuts for the user's role and a single list of the user's tasks from all
+// modules.
 
 import type {Actor, Translate} from '#core'
 import type {Message} from '#lib'

@@ -14,8 +14,8 @@ const {Agent, request} = process.getBuiltinModule('node:http')
 const restartMs = 5000
 
 /**
- * From this number of processes on, the main process serves no sessions itself, because it already forwards every
- * request.
+ * With this many processes or more, the main process leaves all user sessions to the workers. It has enough to do in
+ * forwarding every request.
  */
 const dedicatedFrom = 4
 

@@ -51,13 +51,16 @@ type RowWriter<Row> = {
  * correction or withdrawal uses exactly one of these ways.
  */
 type LockStrategy<Row, Action, Parent> =
-  /** For an entity: the action that the caller needs permission for. */
+  /**
+   * For a top-level record (entity). The row is locked directly, and the caller must have permission for `action` on
+   * it.
+   */
   | {action: Action}
   /** For a child row: `parent` locks the parent record, and `of` names the column that refers to it. */
   | {parent(tx: Tx, id: string, version: number | null): Promise<Parent>; of?: string}
-  /** For a row that has its own lock function. */
+  /** Use this variant to supply a custom function that locks and returns the row to be corrected. */
   | {lock(tx: Tx, id: string, version: number | null): Promise<Row>}
-  /** For a child row whose lock function also locks the parent record. */
+  /** For a row that belongs to a parent record. This one function locks both the parent and the row. */
   | {lockEntry(tx: Tx, parentId: string, id: string, version: number | null): Promise<Row>}
 
 type Locks<Row, Action> = {

@@ -123,8 +123,8 @@ export function entity<T extends TableName, S extends Subject>(table: T, about: 
     },
 
     /**
-     * The entity's entry for its module's `records`. By default, anyone who may see a record may read its history and
-     * files.
+     * The definition of this record type, to be included in the module's `records` map. By default, anyone who may see
+     * a record may also read its history and files.
      */
     record: {[subject]: {event: about.event, readable, ...(name !== null && {names}), ...page}} as Record<
       string,

@@ -41,7 +41,10 @@ export type ActorAccessListLoader = (db: Reader, actor: Actor, day: Day) => Prom
 export interface Module {
   name: string
   abilities?: DefineAbilities
-  /** A resolver for each kind of grant scope that this module owns: `{unit: resolver}`. */
+  /**
+   * A role is granted for a scope, such as a unit. This maps each type of scope that the module defines to a function
+   * that finds the IDs it covers, for example `{unit: resolver}`.
+   */
   scopes?: Record<string, ResolveScope>
   ties?: ActorAccessListLoader
   /** The module's record types, keyed by permission subject. */

@@ -1,4 +1,5 @@
-// Records in the trail who saw what, without making the page wait long for other writers.
+// Logs in the audit trail that a user viewed a record. If the database is busy, the event is written in the background,
+// so that the page is not held up.
 import {setTimeout as pause} from 'node:timers/promises'
 import {Refusal} from '#lib'
 import type {Deps} from './module.ts'
@@ -7,12 +8,12 @@ import {type Caller, type Tx, transact} from './transaction.ts'
 /** How long a page waits for the write. A slower one finishes in the background. */
 const maxWaitMs = 200
 
-/** How long the write is retried. A large import may block other writers for minutes. */
+/** How long to keep retrying the write that logs a read access. A large import may block other writers for minutes. */
 const retryTimeoutMs = 600_000
 
 const pendingWrites = new Set<Promise<void>>()
 
-/** Resolves when the pending writes have ended. */
+/** Waits until all background writes that log read access have succeeded or failed. */
 export const awaitPendingAccessLogWrites = async (): Promise<void> => void (await Promise.allSettled(pendingWrites))
 
 /**

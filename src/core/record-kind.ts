@@ -4,9 +4,10 @@ import type {Reader} from './db/database.ts'
 import type {Ability, DefineAbilities} from './permissions/ability.ts'
 
 /**
- * Describes a record type, which is registered under its permission subject. Anyone who may read a record may read its
- * events and files. `readable` returns the readable IDs as a subquery with the column `id`, or null if there are none;
- * with `field`, only the records on which that field may be read.
+ * Describes a record type. Modules register it under the name used in permission rules, such as `Official`. Anyone who
+ * may read a record may also read its audit events and files. `readable` returns a subquery (column `id`) of the
+ * records that the user may read, or null if there are none. Pass it `field` to get only those on which that field is
+ * readable.
  */
 export interface RecordKind {
   label: string
@@ -16,8 +17,8 @@ export interface RecordKind {
    */
   messages?: string
   /**
-   * The prefix of the record's event types, such as `audit.finding`. Set it if the only verbs are `added`, `changed`
-   * and `removed`, which need no messages of their own.
+   * The prefix of the record's audit event types, such as `audit.finding`. Set it if the record has only `added`,
+   * `changed` and `removed` events. Those events then need no translations of their own.
    */
   event?: string
   /** Defines the permissions for this record type, if the module's abilities do not. */
@@ -49,7 +50,7 @@ export interface RecordKind {
   letterheads?(db: Reader, ids: string[], on?: Day): Promise<Map<string, string>>
   /** For units: returns the title of the unit's head, or null if it is unknown. */
   headTitle?(db: Reader, id: string, name: string): Promise<string | null>
-  /** For an official: the post and the unit in the personnel file. */
+  /** Only for records of officials: loads the official's position and unit from their personnel file. */
   posting?(db: Reader, id: string): Promise<{post: string; unitId: string} | undefined>
   /** Loads the names that records had on a date, for the records that were renamed later. */
   formerNames?(db: Reader, ids: string[], on: Day): Promise<Map<string, string>>

@@ -184,18 +184,20 @@ export const housekeepingTables = new Set([
   'import_row',
   // The rows of an imported ledger. The trail records their count, total and hash.
   'ledger_row',
-  // How an uploaded file was parsed, and unsubmitted import choices. The trail records the file and the submitted
-  // choices.
+  // This table stores how an uploaded file was parsed, and import choices not yet submitted. It needs no events of its
+  // own, because the audit trail records the file and the submitted choices.
   'sent_table',
   // The content chunks of a file. The trail records the file's own row.
   'file_chunk',
   // The pages and text extracted from a file.
   'file_rendition',
-  // The page numbers of a meeting pack. The trail records the changes that affect its pages.
+  // The calculated page numbers of a meeting's combined documents. The audit trail already records the edits that
+  // change them.
   'pack_section',
   // A secretary's draft of a meeting's proceedings.
   'proceedings_draft',
-  // The stored copy of an issued document. The trail records that it was sent.
+  // Archived copies of issued documents. They need no audit event of their own, because sending the document is already
+  // logged.
   'issued_paper',
   'submission',
   'job',
@@ -203,20 +205,24 @@ export const housekeepingTables = new Set([
   'mail',
   'mail_lease',
   'mail_piece',
-  // The traffic log. The trail records its exports and how far back it reaches.
+  // Entries in the traffic log need no audit event. The audit trail records only exports of the log and how far back
+  // the log goes.
   'traffic_line',
-  // Notifications already sent, and changes not yet notified.
+  // Tables that track which notifications have been sent, and which changes users have yet to be told about.
   'notice_told',
   'notice_change',
   'agenda_change_seen',
-  // Which users see a handover on their Today page, derived from the records.
+  // Stores which users are reminded on their Today page to hand over an official's responsibilities. It needs no audit
+  // events, because it is derived from other records.
   'handover_notice',
   'session',
   'sign_in_failure',
   'session_mark',
-  // The last trusted reading of the clock. The trail records each confirmation of the date.
+  // The last system time known to be correct. Updating it needs no audit event, but a user's confirmation of the date
+  // is logged.
   'trusted_time',
-  // Compliance results, derived from the records and the rules. The trail records each check once.
+  // Compliance results, which are derived from the records and the rules. The audit trail gets one event for a whole
+  // check instead of one per row.
   'rule_result',
   'rule_result_past',
   'rule_result_of_day',

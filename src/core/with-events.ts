@@ -15,7 +15,9 @@ const automaticColumns = ['recordedAt', 'recordedByName', 'version'] as const
 type GeneratedColumn = 'id' | (typeof automaticColumns)[number]
 type Nullable<R> = {[K in keyof R]: null extends R[K] ? K : never}[keyof R]
 
-/** What a new row needs; a column that may be null can be left out. */
+/**
+ * The values needed to insert a row. Generated columns such as `id` are excluded, and nullable columns are optional.
+ */
 export type NewRow<T extends TableName> = Omit<Database[T], GeneratedColumn | Nullable<Database[T]>> &
   Partial<Pick<Database[T], Exclude<Nullable<Database[T]>, GeneratedColumn>>>
 
@@ -26,11 +28,14 @@ export type EventOptions<T extends TableName> = {
   of?: keyof Database[T] & string
   /** The prefix of the event types, such as `audit.finding`. */
   event: string
-  /** Which of the automatically filled columns this table has; by default all. */
+  /**
+   * Lists which of the `automaticColumns` exist in this table, so that only those are filled in. Defaults to all of
+   * them.
+   */
   own?: readonly (typeof automaticColumns)[number][]
   /**
-   * Alternative column names for the audit trail, where a history mixes several kinds of row or earlier events used
-   * another name.
+   * Maps a column to the name under which the audit trail logs it. Use it when one history shows rows of several
+   * tables, or when older events used a different name.
    */
   as?: {readonly [K in keyof Database[T]]?: string}
   /**
@@ -120,8 +125,9 @@ export function withEvents<T extends TableName>(table: T, options: EventOptions<
 
   function record(tx: Tx, verb: string, row: Fields, payload: EventExtras, more: EventExtras): void {
     /**
-     * Merges the caller's extra fields with the logged columns. The extra fields come first and take precedence,
-     * because they often name the person concerned.
+     * Builds the `before` or `after` part of an audit event from the row's logged columns and the caller's extra
+     * fields. The extra fields often name the person concerned, so they are listed first and override columns of the
+     * same name.
      */
     const all = (side: 'before' | 'after') => {
       const fields = {...more[side], ...payload[side], ...more[side]}
@@ -202,12 +208,21 @@ export function withEvents<T extends TableName>(table: T, options: EventOptions<
     insertAll,
     update,
 
-    /** The event fields of a new row, for callers that insert it with their own statement. */
+    /**
+     * Returns the values to log in the audit event for a new row. Use it when inserting the row with a custom SQL
+     * statement.
+     */
     fieldsOf: filled,
-    /** The `before` and `after` of a change, for callers that write it with their own statement. */
+    /**
+     * Builds the `before` and `after` values of an audit event. For callers that update the row with their own SQL
+     * statement.
+     */
     changed,
 
-    /** Records an event without writing a row, for an action on several rows or on none. */
+    /**
+     * Records an audit trail event without changing the table. Use it for an action that affects several rows, or no
+     * row at all.
+     */
     tell: (tx: Tx, row: object, verb: string, more: EventExtras = {}) => record(tx, verb, row as Fields, {}, more),
 
     /**

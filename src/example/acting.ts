@@ -18,8 +18,8 @@ export async function runAsAccount<T>(deps: Deps, account: string, act: (tx: Tx)
 }
 
 /**
- * Whether a date is today or earlier. A date counted from the start of a year or round may be in the future, and an
- * optional demo scenario stops at such a date.
+ * Whether `day` is today or earlier. Demo dates are often calculated from the start of a year or round, so they can
+ * fall in the future. Optional demo scenarios use this check to stop before such a step.
  */
 export const hasDateArrived = (deps: Deps, day: Day): boolean => day <= deps.clock.today()
 

@@ -1,4 +1,5 @@
-// The stories of the example are written once, and take their texts from a Thai or an English catalogue.
+// Selects the language of the example data. The same seeding code serves both languages, and reads its texts from a
+// Thai or an English catalogue.
 import type {Lang} from '#thai'
 
 /**

@@ -2,8 +2,8 @@ import type {Role} from '#core'
 import {peopleText as text} from './texts/index.ts'
 
 /**
- * The example people. `nationalId` names an official of the example workbook, whose name the account then bears;
- * without one the account is named `called`. `unit` is the abbreviation of an example unit.
+ * A user of the demo. If `nationalId` is set, the account takes the name of that official in the demo's personnel
+ * workbook. Otherwise its display name is `called`. `unit` is the abbreviation of a demo unit.
  */
 export type DemoPerson = {account: string; called: string; role: Role | null; unit: string | null; nationalId?: string}
 
@@ -84,6 +84,6 @@ export const demoPeople: DemoPerson[] = [
   },
   {account: 'privacy-officer', called: text.privacyOfficer, role: 'privacy-officer', unit: province},
   {account: 'official', called: text.official, role: null, unit: null, nationalId: '9490213343801'},
-  // the chief auditor selects this person for an assessment
+  // This account needs no role, because the chief auditor selects it as the assessor of a quality assessment.
   {account: 'assessor', called: text.assessor, role: null, unit: null},
 ]

@@ -77,7 +77,8 @@ async function removeAbandonedFiles(folder: string): Promise<void> {
     try {
       if (Date.now() - (await stat(file)).mtimeMs > dayMs) await rm(file)
     } catch {
-      // The file belongs to another user or has just been renamed. Neither is a reason to fail the new write.
+      // Ignore a failure to delete an old temporary file. It may belong to another user or have just been renamed, and
+      // neither should stop the current write.
     }
   }
 }

@@ -7,7 +7,10 @@ import {pooledRandomBytes} from './random-bytes.ts'
 let bytes = pooledRandomBytes(1024)
 let used = 0
 
-/** One random byte as a fraction; the bytes are fetched many at a time, not for each character. */
+/**
+ * Returns a random number from 0 up to 1, for one character of an ID. Random bytes are fetched in batches instead of on
+ * every call.
+ */
 function random(): number {
   if (used === bytes.length) {
     bytes = pooledRandomBytes(1024)

@@ -36,8 +36,9 @@ export function parsePastedAddresses(text: string): string[] {
 }
 
 /**
- * Extracts other addresses from the text before a `<address>`. The display name there may contain a comma (`Jaidee,
- * Somchai`) or be an address itself. An address without its @ is recognised by its domain ending.
+ * In pasted text such as `a@x.com, Jaidee, Somchai <s@x.com>`, extracts the addresses that come before the display
+ * name. The last word before `<` is skipped, because a display name may itself be an address. A word without an @ still
+ * counts if it ends like a domain.
  */
 const addressesBefore = (name: string): string =>
   name

@@ -1,7 +1,10 @@
 // `Refusal` is the error for a rejected request. Each kind has an HTTP status, and any other error is an internal
 // fault.
 
-/** A message by its key in `messages/`, with the values it names. The language is chosen when the page is written. */
+/**
+ * A translatable message: its key in `messages/`, and the values for its placeholders. It is translated when the page
+ * is rendered.
+ */
 export type Message = {key: string; values?: Record<string, string | number>}
 
 /** One problem with a form; `field` is the input's name, or '' for the form as a whole. */

@@ -80,7 +80,10 @@ async function findRoute(deps: Deps, method: string, path: string) {
   return found && route && {router: found.router, route}
 }
 
-/** The pattern of the page's route that would answer this request; null if there is none. */
+/**
+ * Returns the path pattern of the route that matches this method and path, such as `/accounts/grants/:id`. Returns null
+ * if no route matches.
+ */
 export const findRoutePattern = async (deps: Deps, method: string, path: string): Promise<string | null> =>
   (await findRoute(deps, method, path))?.route.path.toString() ?? null
 
@@ -115,7 +118,10 @@ function moduleDisabledRefusal({state}: Ctx): Refusal {
   return new Refusal('forbidden', {key: 'refusal.moduleOff'}, [], detail)
 }
 
-/** The pages for people who are signed in. It sets `dispatch`, so that a POST can answer with the next page's JSON. */
+/**
+ * Routes a signed-in user's request to the module that serves its path. It also sets `ctx.state.dispatch`, with which a
+ * POST handler can run the next page's route and return that page's JSON.
+ */
 export function pagesMiddleware(deps: Deps): Middleware<RequestState> {
   const bySegment = getPageLoaders(deps)
   const answer = async (ctx: Ctx, next: () => Promise<void>) => {

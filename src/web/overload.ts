@@ -16,8 +16,8 @@ const overloadLimits = {
 }
 
 /**
- * The longest time spent accepting new requests before the queue is served, so that neither a steady stream of arrivals
- * nor other long work starves the queue.
+ * The longest time that the server spends accepting new requests before it serves the queued ones. Without this limit,
+ * a steady stream of arrivals or other long work could keep the queued requests waiting.
  */
 const maxAcceptMs = 150
 
@@ -66,7 +66,8 @@ export function shedLoad(limits = overloadLimits, isHeldUp = () => false): Middl
       const room = Math.min(limits.batch, limits.underWay - underWay)
       if (room === 0 && isHeldUp()) patientUntil = performance.now() + catchingUpMs
       const waitMs = performance.now() < patientUntil ? failoverMs : limits.waitMs
-      // Never reject requests that are about to be served: one slow step, such as loading code, is not an overload.
+      // Reject requests that have waited too long, but only while the queue is more than twice the free capacity. A
+      // shorter queue is about to be served. A delay from one slow step, such as loading code, is not an overload.
       while (queue.length > 2 * room && performance.now() - (queue[0]?.since ?? 0) > waitMs)
         queue.shift()?.reject(new Refusal('busy', {key: 'refusal.overloaded'}))
       for (const {resolve} of queue.splice(0, room)) {
@@ -82,7 +83,8 @@ export function shedLoad(limits = overloadLimits, isHeldUp = () => false): Middl
     arrived += 1
     if (ctx.method !== 'GET' && ctx.method !== 'HEAD') return next()
     const waiting = {...Promise.withResolvers<void>(), since: performance.now()}
-    // The page that confirms a save goes first, or the user would submit the form again.
+    // The page load that follows a save goes to the front of the queue. If it had to wait, the user would submit the
+    // form again.
     if (wasRedirectedAfterChange(ctx)) queue.unshift(waiting)
     else queue.push(waiting)
     if (!isServing) void serveQueue()

@@ -8,7 +8,10 @@ import type {RequestState} from './http/context.ts'
 import {Router} from './http/router.ts'
 import type {PageRouteRegistrar} from './module-routes.ts'
 
-/** Pages under one path segment for anonymous visitors, who are not tracked. `label` is a message key. */
+/**
+ * A public section of the site for anonymous visitors, who are not tracked. All its URLs begin with the path segment
+ * `under`. `label` is a message key.
+ */
 export type Portal = {
   under: string
   label: string

@@ -51,7 +51,7 @@ test.serial('the commands seed the units, import the personnel workbook and run 
   const before = await run('check', '--as-of', '2026-09-30', '--json')
   t.like(before.json(), {asOf: '2026-09-30', standing: false, evaluations: 389 * 4 + 3 * 4 + 2 + 6})
   t.regex(before.err, /30 กันยายน พ\.ศ\. 2569/)
-  // Yearly duties apply from the first check that is run for the current date.
+  // Run a compliance check for today first. Yearly duties are tracked only from the first such check.
   const asOf = fiscalYearEnd(fiscalYearOf(String((await run('check', '--json')).json().asOf)))
   const until = addDays(asOf, 1)
   const ahead = await run('forecast', '--as-of', asOf, '--until', until, '--json')

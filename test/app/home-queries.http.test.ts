@@ -5,7 +5,8 @@ import {createSeededTestDeps, exampleProvince} from '../support/example.ts'
 import {signedInClient} from '../support/people.ts'
 import {countQueries} from '../support/queries.ts'
 
-// Most users have no role, so one extra query for every user costs more than ten extra queries for auditors.
+// This limit is strict because most users have no role. One extra query on their Today page adds more load than ten on
+// an auditor's.
 onceOf(test)('the Today page of an official without a role runs at most nine queries', async (t) => {
   const deps = await createSeededTestDeps(t, exampleProvince)
   const queries = countQueries(deps)

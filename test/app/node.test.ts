@@ -32,7 +32,10 @@ function checkout(t: ExecutionContext) {
   return {fake, link, chosen: (path: string[], env = {}) => run('node -p process.execPath', path, env)}
 }
 
-/** Skips the test on Windows, where npm's own link to `node` is not replaced. */
+/**
+ * Skips a test on Windows. There, Mukda does not replace npm's `node` link with its own script for choosing a Node.js
+ * version.
+ */
 const withShell = isWindows ? test.serial.skip : test
 
 withShell('the installed Node.js is used if it is suitable, and the bundled Node.js otherwise', (t) => {

@@ -9,7 +9,10 @@ import {tempFolder} from '../support/folder.ts'
 const historyCommands = [['backup'], ['trail', 'seal'], ['trail', 'export']]
 const allCommands = [...historyCommands, ['export', 'officials']]
 
-/** A command line with the default settings, where the current folder decides which installation is used. */
+/**
+ * Sets up a seeded installation and helpers that run commands from a chosen folder. `DATA_DIR` and `DATABASE_URL` are
+ * empty, so the working folder decides which installation a command uses.
+ */
 async function office(t: ExecutionContext) {
   const [otherFolder, files] = [tempFolder(t), tempFolder(t)]
   const {runIn, folder} = await setUpCommandLineRunner(t, {DATA_DIR: '', DATABASE_URL: '', MUKDA_LANG: 'en'})
@@ -34,7 +37,8 @@ onceOf(test)(
     }
     t.deepEqual(readdirSync(otherFolder), [])
 
-    // An earlier mistake has left an empty installation in the wrong folder.
+    // Simulate a user who accidentally created an empty installation in another folder. Commands run there must not
+    // overwrite the existing files.
     await runIn(otherFolder, 'migrate')
     for (const command of allCommands) {
       const {code, err} = await writeIn(otherFolder, command)

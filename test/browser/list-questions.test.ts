@@ -20,7 +20,10 @@ test.serial('every main list shows five whole rows, or all its rows, on the firs
   }
 })
 
-/** Opens a menu entry from Today and follows the steps. Opening the entry's group counts as one of the five clicks. */
+/**
+ * Starts on the home page, clicks the menu entry, and then clicks each element in `steps`. Asserts that this takes at
+ * most five clicks, including one to expand the menu group if needed.
+ */
 async function ask(
   t: ExecutionContext,
   account: string,

@@ -44,9 +44,9 @@ const contentOnly = `{
 type Layout = {html: string | undefined; on: 'phone' | 'desk'; leave: 'all' | 'content' | 'nothing'}
 
 /**
- * Renders `html` (by default the current page) with all collapsed sections open and, for a phone screen, returns any
- * horizontal overflow. `leave` selects how much of the page remains for later checks. All of this runs in one script,
- * so that the browser computes the layout only once.
+ * Renders `html`, or the current page, with all collapsed sections open. For a phone screen, returns any horizontal
+ * overflow found. `leave` says what stays on the page for later checks: everything, only the content, or nothing. It
+ * all runs as one script, so that the browser computes the layout only once.
  */
 export const renderAndFindOverflow = (page: Page, {html, on, leave}: Layout): Promise<string[]> =>
   page.evaluate(`(() => {

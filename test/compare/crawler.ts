@@ -9,9 +9,9 @@ type Visit = {user: CrawlUser; address: string}
 export type FoundForm = {user: CrawlUser; page: string; form: ParsedForm}
 
 /**
- * The maximum number of URLs to open that differ only in their IDs. Every account opens one URL per route. The first
- * account to find further such URLs opens a few of them too, because records in other statuses have other links and
- * forms.
+ * The maximum number of URLs to crawl that differ only in their record IDs. Every account opens one URL per route. The
+ * first account to find more records on that route opens a few of those too, because a record in another status shows
+ * different links and forms.
  */
 const perShape = 6
 const perQueryShape = 2
@@ -140,8 +140,8 @@ export class Crawler {
   }
 
   /**
-   * Whether a URL is worth opening in search of forms. A route's pages are opened as long as they reveal new routes,
-   * which finds records in rare statuses.
+   * Whether the crawler should open this URL to look for forms. It keeps opening pages of the same route while they
+   * link to routes that it has not seen. This finds the forms that only records in a rare status offer.
    */
   #mayLeadToForm(user: CrawlUser, address: string): boolean {
     if (download.test(address)) return false

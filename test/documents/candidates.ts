@@ -59,8 +59,8 @@ const sampleName = (path: string) =>
     .replace(/[/?=]/g, '-')
 
 /**
- * Lists candidates for approval requests. An open request is printed with the document to sign, so it is a separate
- * sample from a decided request.
+ * Lists the approval requests that can serve as sample printouts. Pending and decided requests are separate samples,
+ * because a pending request's printout also includes the document to sign.
  */
 async function requests(db: Db): Promise<SampleCandidate[]> {
   const rows = await db
@@ -111,8 +111,8 @@ async function orders(db: Db): Promise<SampleCandidate[]> {
 }
 
 /**
- * Lists candidates for docket steps. They include disciplinary orders, which are printed as the document of the step
- * that created them.
+ * Lists the documents of completed docket steps, from which sample documents are chosen. This covers disciplinary
+ * orders too, because such an order is printed as the document of the step that created it.
  */
 async function docketSteps(db: Db): Promise<SampleCandidate[]> {
   const allOrders = await db.selectFrom('personnelOrder').select(['id', 'kind']).execute()

@@ -55,7 +55,10 @@ export async function collectSamples(): Promise<SampleCollection> {
   return {samples: sorted, example, kinds: await listDocumentKinds(example.deps), failures, close}
 }
 
-/** Takes the first candidate that shows a document, but prefers an issued document to a template's draft. */
+/**
+ * Opens the candidate pages in turn and returns the first one that shows a finished document. A draft is returned only
+ * if no candidate has an issued version.
+ */
 async function bestSample(
   office: SampleOffice,
   candidates: readonly SampleCandidate[],

@@ -1,4 +1,4 @@
-// Turns samples into files that can be read without the program.
+// Exports the sample documents as HTML, text, Word and PDF files that can be opened without running Mukda.
 import {escapeSheetText} from '#services/documents/sheet-html.ts'
 import type {Client} from '../support/app.ts'
 import type {FilesByName} from './output-folder.ts'

@@ -73,8 +73,8 @@ export async function openSample(office: SampleOffice, candidate: SampleCandidat
 }
 
 /**
- * Runs a request and records the views that it renders. `lookedUp` holds the parameters of its archive queries, which
- * include the name of every template shown.
+ * Runs a request and records which views it renders. `lookedUp` collects the SQL parameters of its queries on the
+ * document archive (`issued_paper`). Those parameters include the template name of every document shown.
  */
 async function observe<T>({deps}: SampleOffice, request: () => Promise<T>) {
   const views = new Set<string>()

@@ -17,7 +17,10 @@ export type RuleScenario = {
 export type OutstandingDutyScenario = RuleScenario & {
   /** The duty's due date. Test rows hard-code this date instead of calculating it from the rule. */
   dueOn: Day
-  /** Records that the duty was done on a date. The first step is to send the form that the result links to. */
+  /**
+   * Records that the duty was done on `doneOn`. It must begin by submitting `form`, the form to which the duty's
+   * compliance result links.
+   */
   perform(doneOn: Day, form: LinkedForm): Promise<unknown>
 }
 
@@ -26,8 +29,9 @@ export type DeadlineRuleTestCase = {
   rule: string
   step?: string
   /**
-   * Set for a duty that Mukda learns of only once the required action is recorded. Such a duty is never shown as due,
-   * so no compliance result links to a form. This path tells the test which form records the action.
+   * The path of the form that records the required action. The test normally follows the link in the compliance result
+   * to find that form. Set this if there is no such link, because Mukda learns of the duty only once it has been
+   * performed.
    */
   intakePath?: string
   /**
@@ -51,7 +55,10 @@ type Breach = RuleScenario & {
   resolve(form: LinkedForm): Promise<unknown>
 }
 
-/** A test row for a rule that has no deadline and that an office can breach. */
+/**
+ * A test case for a compliance rule that has no deadline. Mukda does not prevent breaches of such a rule, so `arrange`
+ * can create one.
+ */
 export type BreachRuleTestCase = {
   rule: string
   /**

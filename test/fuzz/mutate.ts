@@ -61,8 +61,7 @@ export function mutateText(text: string, random: SeededRandom, other = text, lon
 
 function mutateBytes(bytes: Buffer, random: SeededRandom): Buffer {
   const text = bytes.toString('latin1')
-  // One of the two repetition lengths is 32,000 characters, so that some mutated values stay within the size limit of a
-  // spreadsheet cell.
+  // Sometimes limit repeated text to 32,000 characters, so that the mutated value still fits in a spreadsheet cell.
   return Buffer.from(mutateText(text, random, text, random.pick([32_000, 200_000])), 'latin1')
 }
 

@@ -13,7 +13,8 @@ import {createSeededTestDeps, exampleProvince} from '../support/example.ts'
 import type {ScreenshotSpec, ScreenshotSpecsByName} from './picture.ts'
 
 const wanted = process.argv.slice(2)
-// The system status page checks the data folder and the key file, and shows the key file's path.
+// Create a real data folder and key file for the screenshots. The system status page checks both, and displays the key
+// file's path.
 const dataDir = 'data-example'
 const secretFile = `${dataDir}/secret`
 mkdirSync(dataDir)

@@ -24,11 +24,17 @@ export type Link = {href: string; name: string}
 type Files = Parameters<Client['upload']>[2]
 type Field = {name: string; kind: string; value: string; options: {value: string; selected: boolean}[]}
 
-/** A value that a page shows and the model also calculates. `read` must not return ids or the time of data entry. */
+/**
+ * A value that the simulation checks: `read` gets it from a Mukda page, and `expected` calculates it from the
+ * simulation's own model. `read` must not return IDs or the time of data entry.
+ */
 type Figure = {
   read(): Promise<unknown>
   expected(): unknown
-  /** The figure keeps changing, so it is compared every month. Other figures are compared at growing intervals. */
+  /**
+   * Set if the value keeps changing. It is then checked against the expected value in every simulated month. Other
+   * values are checked less and less often.
+   */
   isRunning?: boolean
 }
 
@@ -61,7 +67,7 @@ export const extractComparableText = (html: string): string =>
 export class SimulatedOffice {
   program = new Installation()
   model = new OfficeModel()
-  /** The day on which the stories' events happen. */
+  /** The simulated date on which the scenarios' events take place. */
   today = simulationStartDay
   /** The date on Mukda's clock. It is later than `today` in an office that enters its documents late. */
   typingDay = simulationStartDay
@@ -195,7 +201,10 @@ export class SimulatedOffice {
     )
   }
 
-  /** Whether leaving a date field at its default would date the event on the day of data entry. */
+  /**
+   * Whether a date field, if left untouched, would record the day on which the form is filled in. This is so if it is
+   * prefilled with that day, or if it is empty and listed in `proposalDateFields`.
+   */
   #meansTypingDay(name: string, value: Fields[string] | undefined): boolean {
     return value ? value === formatDay(this.typingDay, 'th', 'numeric') : proposalDateFields.includes(name)
   }
@@ -225,7 +234,10 @@ export class SimulatedOffice {
     this.model.matters.delete(request)
   }
 
-  /** Records a handwritten signature, acting as the current holder of the submitter's post. */
+  /**
+   * Records that `who` signed an approval request on paper. The form is filled in by whoever now holds the post of the
+   * person who submitted the request.
+   */
   async #recordSignature(who: StoryActor, request: string, outcome: string): Promise<void> {
     const row = this.db.selectFrom('decision').select('proposedBy').where('id', '=', request.slice(-26))
     const {proposedBy} = await row.executeTakeFirstOrThrow()

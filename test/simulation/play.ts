@@ -28,7 +28,8 @@ export class SimulationRun {
     for (let day = simulationStartDay; day <= dayInFiscalYear(firstYear + years, '12-01'); day = addDays(day, 1))
       this.days.push(day)
     const chosen = Object.entries(stories).filter(([kind]) => storyNames.includes(kind))
-    // Stories also start for the year after the last, because the simulation covers that year's first weeks.
+    // Start each yearly scenario once per year, plus once more. The simulation runs a few weeks into the fiscal year
+    // after its last full one.
     this.#turns = chosen.flatMap(([kind, {story, spansYears}]) =>
       Array.from({length: spansYears ? 1 : years + 1}, (_, index) => {
         const name = `${kind} ${firstYear + index}`
@@ -79,7 +80,10 @@ export class SimulationRun {
     }
   }
 
-  /** Fails an otherwise passing run if a check made no comparison in one of its declared categories. */
+  /**
+   * Each simulation check declares the kinds of value that it compares. This fails an otherwise passing run if one of
+   * those kinds was never compared.
+   */
   requireComparisons(): void {
     if (this.failures.length > 0) return
     for (const {name, counts} of this.checks)

@@ -23,7 +23,10 @@ const allChecks = [
   queryCacheCheck,
 ]
 
-/** These checks read pages that have data only when all stories run. */
+/**
+ * These checks are skipped unless every simulation scenario runs, because the pages that they read would otherwise have
+ * no data.
+ */
 const checksOfWholeOffice = [amountsCheck, figuresMatchAcrossPagesCheck]
 
 export async function simulate(

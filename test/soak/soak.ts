@@ -62,8 +62,8 @@ function faultsOf({nodes}: Cluster, programs: Program[]): [string, (round: numbe
   return [
     ['node killed', async (round) => nodes[round % 3]?.kill()],
     ['program killed', async (round) => programs[round % 2]?.kill().then(programs[round % 2]?.start)],
-    // Every third freeze lasts longer than a request may take, so a process that merely waits for the node to resume
-    // fails the test.
+    // Suspends a database node until the cluster drops it. Every third time, the pause is longer than a request may
+    // take. A Mukda process that just waits for the node, instead of switching to another, then fails the test.
     [
       'node frozen until excluded',
       (round) => freeze(nodes[(round + 1) % 3], round % 3 === 2 ? 16_000 : 8000, round % 3 === 2 ? 18_000 : 10_000),
@@ -128,7 +128,8 @@ export async function runSoakTest(cluster: Cluster, faults: number, say: Say): P
       () => books.count(`trail ${args[0]}`),
       ({stdout, stderr}) => problem(`trail ${args.join(' ')}: ${stdout}${stderr}`.slice(0, 600)),
     )
-  // Each process prefers a different node, which is the hardest case.
+  // Start two Mukda processes that each prefer a different node of the database cluster, because this is the hardest
+  // setup to handle.
   const programs = [await programOn(envOn(0, 1, 2), say), await programOn(envOn(1, 2, 0), say)]
   let isOver = false
   try {

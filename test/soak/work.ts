@@ -41,8 +41,8 @@ function browser(books: SoakTally, programs: Client[], cookie: string | null, tu
     return ask(path, (client) => (file ? client.upload(path, form, file) : client.post(path, form)))
   }
   /**
-   * Whether a form counts as saved. A retried form may get 409 because the first attempt succeeded, which the final
-   * database check verifies.
+   * Whether a form submission counts as saved. A 409 response to a retry counts too, because the first attempt may have
+   * succeeded. The database check at the end of the run verifies that.
    */
   const isSaved = ({status, isRepeated}: Awaited<ReturnType<typeof ask>>) =>
     status === 303 || (isRepeated && status === 409)
@@ -81,7 +81,10 @@ export async function createSoakWorkloads(
   const passwordHash = await hashPassword('แม่น้ำโขง ยามเช้า 2570')
   const caller = await consoleCaller(deps)
   const daysAgo = (days: number) => new Date(Date.parse(clock.today()) - days * 86_400_000).toISOString().slice(0, 10)
-  /** Writes fixture rows that a workload needs. `made` records the event that `trail verify` expects for each row. */
+  /**
+   * Runs `write` in a transaction to insert test data. `write` should call `made` for each new record, which logs the
+   * audit event that the `trail verify` command expects.
+   */
   const arrange = <T>(write: (deps: Deps, made: (subject: string, id: string) => void) => Promise<T>) =>
     transact(deps, caller, (tx) =>
       write({...deps, db: tx.db}, (subject, subjectId) => tx.record({type: 'test.row.made', subject, subjectId})),

@@ -1,7 +1,10 @@
 // Tests replay each request as a user with the same role in another agency, and expect 403 or 404. This file lists the
 // exceptions.
 
-/** These forms name no agency's record. They create a record for the sender or for the sender's own agency. */
+/**
+ * A user from another agency may submit these forms too. They touch no existing record, and only create one for that
+ * user or that user's own agency.
+ */
 const createOwnRecord = ['POST /duties/ethics/questions/new', 'POST /personnel/leave/totals/:half/statement']
 
 /**
@@ -15,7 +18,10 @@ const importIntoOwnAgency = [
   'POST /personnel/positions/imports',
 ]
 
-/** These pages and exports list only what the sender may read. Their parameters are periods, not records. */
+/**
+ * These pages and exports list only records that the requesting user may read. Their URL parameters name a period, such
+ * as a year, so they cannot point to another agency's record.
+ */
 const listOwnAgency = [
   'GET /compliance/years/:year',
   'GET /compliance/years/:year/removed',

@@ -1,4 +1,5 @@
-// The lists that can be sorted and counted, each with an account of the example province that reads it.
+// Test cases for the list pages on which users can sort rows and count them by group. Each case names a demo account
+// that may open the page.
 
 /**
  * A sortable list and an account that may read it. If `isMain` is set, the list must show five rows on a laptop screen
@@ -13,8 +14,8 @@ const further = (account: string, ...paths: string[]) => paths.map((path) => ({a
 export const sortableListCases: ArrangedList[] = [
   ...main(
     'hr-head',
-    // The staff list is filtered to one staff category, because it has so many columns and the test groups it by each
-    // of them.
+    // The test groups a list by each of its columns in turn, and the staff list has many. Filter it to one staff
+    // category to limit the work.
     `/personnel/officials?${new URLSearchParams({status: 'in-service', kind: 'พนักงานราชการ'})}`,
     '/personnel/positions',
     '/personnel/orders',

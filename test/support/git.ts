@@ -8,7 +8,10 @@ const env = {...inherited, GIT_CONFIG_GLOBAL: '/dev/null', GIT_CONFIG_NOSYSTEM: 
 export const git = (cwd: string, ...args: string[]): string =>
   execFileSync('git', args, {cwd, env, encoding: 'utf8', stdio: 'pipe'})
 
-/** A new repository whose one commit is the folder as it is now, with its uncommitted changes. */
+/**
+ * Creates a temporary Git repository with one commit, which holds the folder's current files including uncommitted
+ * changes. Returns the repository's path.
+ */
 export function createGitSnapshot(folder: string): string {
   const repository = tempFolder()
   git(repository, 'init', '--bare')

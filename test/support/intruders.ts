@@ -11,8 +11,8 @@ import {addAccount} from './people.ts'
 export type Intruder = {name: string; withSession<T>(act: (cookie: string) => Promise<T>): Promise<T>}
 
 /**
- * Roles that apply to a single record, such as one committee. A generated intruder has no such record, so only users
- * that the test itself created can have these roles.
+ * Roles that are tied to one record, such as membership of a particular committee. The accounts generated for access
+ * checks belong to no such record. These roles are therefore tried only with users that the test itself created.
  */
 const appointed: [TestAccountName, Role][] = [
   ['member', 'committee-member'],
@@ -33,7 +33,8 @@ const stranger = (deps: Deps, roles: Role[], unitId: string | null = null): Intr
     const {accountId} = await addAccount(deps, {roles, unitId})
     const result = await inSession(deps, accountId, act)
     await deps.db.deleteFrom('roleGrant').where('accountId', '=', accountId).execute()
-    // The deletion fails if the request wrote a record that references the account. The replay reports that write.
+    // Deleting the temporary account fails if the intruder's request created a record that references it. Ignore that
+    // error, because the code that replays the request already reports the write.
     await deps.db
       .deleteFrom('account')
       .where('id', '=', accountId)
@@ -145,7 +146,8 @@ export async function createOtherAgencyIntruder(deps: Deps, address: string, coo
         .values({id, name: 'หน่วยงานอื่น', kind: kind === 'district-office' ? kind : 'agency', ...place, version: 1})
         .execute()
       const result = await stranger(deps, roles, id).withSession(act)
-      // The deletion fails if the request wrote a record that references the unit. The replay reports that write.
+      // Remove the temporary unit. This fails if the replayed request created a record that references it. Ignore that
+      // error, because the test reports the unwanted write separately.
       await deps.db
         .deleteFrom('unit')
         .where('id', '=', id)

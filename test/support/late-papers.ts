@@ -95,7 +95,8 @@ export async function setUpSalaryAmendmentOffice(
   }
 
   /**
-   * Updates an order or request with the changed data, if its page shows differences.
+   * If the page of an order or approval request says that its source records have changed, submits the form that brings
+   * it up to date.
    * @returns The resulting page's path.
    */
   async function takeOver(path: string): Promise<string> {

@@ -1,4 +1,5 @@
-// Generates documents of many lengths, so that each type of ending falls on a page boundary in some of them.
+// Generates documents of many lengths for testing page breaks. Each type of ending, such as a closing phrase with a
+// signature, falls on a page boundary in at least one of them.
 const wording = 'หน่วยรับตรวจเบิกจ่ายเงินตามระเบียบ'
 
 const signature = (post: string) => `<div class="sign-line"><p>(นายสมชาย ใจดี)</p><p>${post}</p></div>`
@@ -16,7 +17,10 @@ const rows = table(
   [wording, wording, lastWords].map((each) => ['ก', each]),
 )
 
-/** For each type of ending: the HTML at the end of the body, and the HTML after the body. */
+/**
+ * The different ways in which a test document can end. Each is a pair of HTML strings: the last part of the body, and
+ * what follows the body, such as the signatures.
+ */
 const endings: Record<string, [string, string]> = {
   report: [text(lastWords) + text('จึงเรียนมาเพื่อโปรดทราบ'), signature('หัวหน้าหน่วย')],
   'secret minutes': [

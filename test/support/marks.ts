@@ -1,9 +1,10 @@
-// Marks on single tests, which `parts.ts` uses to decide where a test runs. AVA alone ignores the marks.
+// Lets individual tests be tagged as `quick`, `slow` or `server`. `parts.ts` reads the tags to choose which test runs
+// include a test. They have no effect when AVA is run directly.
 import type {TestFn} from 'ava'
 
 export type TestCategoryTag = 'quick' | 'slow' | 'server'
 
-/** The marks of the test that is being declared. */
+/** The marks, such as 'quick' or 'slow', of the test that is currently being registered with AVA. */
 export const currentTestMarks = new Set<TestCategoryTag>()
 
 export function withTestMark(mark: TestCategoryTag, declare: (...args: never[]) => void): TestFn {

@@ -1,4 +1,5 @@
-// The parts of `npm run test:all`. A test's part follows from the name of its file and from its marks.
+// Defines the groups (parts) into which `npm run test:all` divides the tests. A test's part depends on its file name
+// and on markers such as `quick` or `slow`.
 import type {TestCategoryTag} from './marks.ts'
 
 export const testSuiteParts = [
@@ -20,7 +21,10 @@ export type TestSuitePart = (typeof testSuiteParts)[number]
 
 export const isDatabaseTestFile = (file: string): boolean => /\.(db|http)\.test\.ts$/.test(file)
 
-/** The part in which a test runs when the runner provides no database server. */
+/**
+ * Returns the part of the test suite, such as `quick` or `embedded`, to which a test belongs when the runner provides
+ * no database server.
+ */
 export function findSuitePart(file: string, marks: ReadonlySet<TestCategoryTag>): TestSuitePart {
   if (file.startsWith('test/browser/every-page')) return 'every-page'
   if (file.startsWith('test/browser/')) return file.endsWith('.main.test.ts') ? 'browser-main' : 'browser-rest'
@@ -29,7 +33,9 @@ export function findSuitePart(file: string, marks: ReadonlySet<TestCategoryTag>)
   return marks.has('quick') || !isDatabaseTestFile(file) ? 'quick' : 'embedded'
 }
 
-/** The part in which a test of a database file runs again on MariaDB. */
+/**
+ * Chooses the part of the test suite in which a database test is repeated on MariaDB: 'mariadb-main' or 'mariadb-rest'.
+ */
 export function chooseMariadbTestSuitePart(file: string, marks: ReadonlySet<TestCategoryTag>): TestSuitePart {
   if (marks.has('slow')) return 'mariadb-rest'
   return file.startsWith('test/core/') || marks.has('quick') || marks.has('server') ? 'mariadb-main' : 'mariadb-rest'

@@ -38,7 +38,8 @@ function readUnseenRules(commit: string): ReleasedRule[] {
 }
 
 function readRulesBetween(previous: string, commit: string): ReleasedRule[] {
-  // Mark the previous release's rules as seen and discard them, because that release's snapshot already contains them.
+  // Called only for its side effect: it marks the previous release's rules as seen, so that they are skipped below.
+  // That release's own snapshot already has them.
   readUnseenRules(previous)
   return gitLines('rev-list', '--reverse', '--full-history', `${previous}..${commit}`, '--', 'rules').flatMap(
     readUnseenRules,

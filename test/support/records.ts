@@ -4,9 +4,12 @@ import {appendFileSync, readdirSync, readFileSync} from 'node:fs'
 import {join} from 'node:path'
 
 type Records = {
-  /** An accepted form, with the tables that it wrote. */
+  /** A form that a test submitted successfully: its URL path, and the database tables that the submission wrote to. */
   forms: {path: string; tables: string[]}
-  /** A route that refused a request from unauthorised users, and accepted the same request from an authorised user. */
+  /**
+   * A route whose permission check was confirmed during the test run. It rejected a request from unauthorised users,
+   * and accepted the same request from an authorised user.
+   */
   guarded: string
   /**
    * A route that accepted a request from a user of one agency, and rejected the same request from a user with the same

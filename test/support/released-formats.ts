@@ -3,13 +3,16 @@
 // 2. run `record-released-rules.ts <n>`;
 // 3. add the format below. Every test that loops over formats then includes it.
 
-/** The number of each format's last migration. */
+/** Maps each released version of the database format to the number of its last migration. */
 export const lastMigrationByFormat = {1: '0041', 2: '0091', 3: '0145', 4: '0168'} as const
 
 export type ReleasedFormat = keyof typeof lastMigrationByFormat
 
 export const releasedFormats = Object.keys(lastMigrationByFormat).map(Number) as ReleasedFormat[]
 
-/** The formats whose upgrade runs the migration with this number. */
+/**
+ * Lists the released database formats that predate a migration, such as '0150'. Upgrading from any of them runs that
+ * migration.
+ */
 export const listFormatsBeforeMigration = (migration: string) =>
   releasedFormats.filter((format) => lastMigrationByFormat[format] < migration)

@@ -1,4 +1,5 @@
-// The rule files and facts of released versions. `record-released-rules.ts` adds a release.
+// Loads snapshots of the compliance rules in earlier Mukda releases, and of the field names that rules could use. Run
+// `record-released-rules.ts` to add a release's snapshot.
 import {readFileSync} from 'node:fs'
 import {brotliDecompressSync} from 'node:zlib'
 import {isNullableFact, listAllowedFactValues, type RuleCase, type RuleFile, type Subject} from '#core/rules'
@@ -20,7 +21,10 @@ export const releasedRulesPath = (format: number) => `test/data/rules-${format}.
 export const loadReleasedRules = (format: number): ReleasedRules =>
   JSON.parse(brotliDecompressSync(readFileSync(releasedRulesPath(format))).toString())
 
-/** Lists every fact, coded value, term and argument that an office's own rule can name. */
+/**
+ * Lists everything that a compliance rule written by an office can refer to: each fact, its allowed values, and each
+ * built-in function (term) with its arguments.
+ */
 export const listNamesUsableInRules = (subjects: readonly Subject[]): string[] =>
   subjects.flatMap(({name: subject, facts, terms = {}}) => [
     ...Object.entries(facts).flatMap(([name, fact]) => [

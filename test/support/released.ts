@@ -13,7 +13,10 @@ import {tempFolder} from './folder.ts'
 import {listFormatsBeforeMigration, type ReleasedFormat} from './released-formats.ts'
 import {copyFileIntoServer} from './servers/copy-into-server.ts'
 
-/** The released formats for testing migrations up to 0145. Format 3 and later have already run those migrations. */
+/**
+ * The released database formats that predate migration 0145. Use them to test migrations up to that one, which
+ * databases of format 3 and later have already run.
+ */
 export const formatsBeforeMigration0145 = listFormatsBeforeMigration('0145')
 
 export function unpackReleasedDatabaseFile(t: ExecutionContext, format: ReleasedFormat) {
@@ -41,7 +44,10 @@ export async function openReleasedDatabase(t: ExecutionContext, format: Released
   return db
 }
 
-/** The slow jobs that process every record of the province. `released-data.db.test.ts` runs them on each format. */
+/**
+ * The slow jobs that process every record of the province. `released-data.db.test.ts` runs them after upgrading a
+ * database from each earlier released format.
+ */
 export const slowProvinceWideJobNames = [
   'compliance.check',
   'compliance.check-secret',

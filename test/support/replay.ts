@@ -39,8 +39,8 @@ export function isReplayedAsUnauthorisedUser(address: string): boolean {
 }
 
 /**
- * Whether a route must reject a user who has an allowed role but belongs to another agency. This also applies to a
- * record's page that every role may open.
+ * Whether a route must reject a user who has the right role but belongs to another agency. This includes routes that
+ * are open to every role, if their URL identifies a record.
  */
 const isLimitedToAgency = (address: string): boolean =>
   accessByRoute[address] !== 'public' &&
@@ -76,8 +76,8 @@ const isAccepted = ({status, location}: TestResponse) => status < 400 && !locati
 type App = ReturnType<typeof createApp>
 
 /**
- * Authenticates intruders with a copy of `deps`. Permissions are cached per `deps`, and a replay must not fill or
- * refresh the cache of the test's own users.
+ * Makes the app use a copy of `deps` to authenticate requests that are replayed as unauthorised users. Permissions are
+ * cached per `deps` object, so these requests then leave the test's own permission cache untouched.
  */
 function authenticateIntrudersApart({middleware}: App, deps: Deps): void {
   const at = middleware.findIndex(({name}) => name === 'findCaller')
@@ -88,8 +88,8 @@ function authenticateIntrudersApart({middleware}: App, deps: Deps): void {
 const exempt = new WeakSet<Deps>()
 
 /**
- * Turns off the permission replay, for a test that extra requests would disturb, or in which a user legitimately does
- * more than the role allows.
+ * Stops a test's requests from being automatically repeated as unauthorised users. Use it if the extra requests would
+ * disturb the test, or if a user legitimately does more than their role allows.
  */
 export const disablePermissionReplay = (deps: Deps): void => void exempt.add(deps)
 
@@ -100,7 +100,10 @@ export const disablePermissionReplay = (deps: Deps): void => void exempt.add(dep
  */
 const sweepLength = 20
 
-/** The pairs of route and intruder that have passed. Each pair is replayed only once per process. */
+/**
+ * The combinations of route and unauthorised user for which access has already been shown to be refused. Each is tested
+ * only once per process.
+ */
 const proven = new Set<string>()
 
 /**

@@ -42,7 +42,8 @@ function reusable(file: string) {
   const connections = new Map<string, SqliteHandle>()
   const cleaner = new DatabaseSync(file, {enableForeignKeyConstraints: false})
   cleaner.exec('pragma secure_delete = on')
-  // The append-only triggers abort through `select raise(…)`, so this connection ignores SELECTs in triggers.
+  // Append-only tables have triggers that block deletion with `select raise(…)`. This connection must empty those
+  // tables between tests, so it skips every SELECT inside a trigger.
   cleaner.setAuthorizer((action, _table, _column, _schema, trigger) =>
     trigger && action === constants.SQLITE_SELECT ? constants.SQLITE_IGNORE : constants.SQLITE_OK,
   )

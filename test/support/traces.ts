@@ -76,7 +76,7 @@ export async function snapshotAllPages(
   earlier?: PageSnapshots,
 ): Promise<PageSnapshots> {
   const pages: PageSnapshots = new Map()
-  // The Today page comes first, because it refreshes the counts in the navigation of the other pages.
+  // Fetch the Today page (`/`) first. Opening it refreshes the counts that all other pages show in their menu.
   const paths = [...new Set(['/', ...withoutIds, ...more])]
   // Pages are fetched twice and compared, but viewing a page adds events to the audit trail. The trail's own pages are
   // therefore fetched last in the first snapshot and first in the second, so that no page views fall between them.
@@ -86,7 +86,8 @@ export async function snapshotAllPages(
     for (const [name, who] of Object.entries(outsiders))
       for (const path of some) {
         const key = `${path} as ${name}`
-        // Skip pages that refused this user before: a refusal by role happens before any record is read.
+        // Skip a page that denied this user access in the earlier snapshot. Roles are checked before any record is
+        // read, so such a response cannot reveal anything new.
         if (earlier && !path.startsWith('/integrity') && (earlier.get(key)?.status ?? 200) >= 400) continue
         pages.set(key, path.endsWith('.xlsx') ? await downloadWorkbookAsCsv(who, path) : await who.getJson(path))
         if (/^\/($|integrity)/.test(path)) pages.set(`page ${key}`, await who.get(path))

@@ -26,7 +26,10 @@ type EventRow = {type: string; subject: string; subjectId: string; at: string; b
 const camelNames = new Map<string, string>()
 const camel = (name: string) => camelNames.getOrInsertComputed(name, camelCase)
 
-/** All texts and numbers in a value, also in one that is stored as JSON. */
+/**
+ * Flattens a value into a list of all the strings and numbers inside it. A string that holds JSON is parsed and
+ * flattened too.
+ */
 function partsOf(value: unknown): string[] {
   if (typeof value === 'string' && /^[[{"]/.test(value)) return partsOf(JSON.parse(value))
   return typeof value === 'object' && value !== null ? Object.values(value).flatMap(partsOf) : [String(value)]
@@ -81,7 +84,8 @@ export async function watchForAuditTrailGaps(deps: Pick<Deps, 'db' | 'listeners'
       join event on event.id = ids left join event_payload on event_id = event.id where how = 'told'`.execute(db)
     await sql`delete from written`.execute(db)
     const told = events.map(({body, ...event}) => ({...event, ...(JSON.parse(body ?? '{}') as Payload)}))
-    // Every event already records its time, actor and subject, so these values count as recorded.
+    // Collect the values that the audit trail has recorded. The current time and each event's actor and record are
+    // included, because every event stores them.
     const values = new Set([now, today, ...told.flatMap(partsOf)])
     for (const lack of told.flatMap(listUnlabelledEventFields)) unread.add(lack)
     const about = Map.groupBy(told, ({subjectId}) => subjectId)
@@ -95,7 +99,8 @@ export async function watchForAuditTrailGaps(deps: Pick<Deps, 'db' | 'listeners'
         const column = `${camel(table)}.${camel(name)}`
         const key = `${column} ${how}`
         if (untold.has(key) || fields.has(camel(name.replace(/_id$/, '_name')))) continue
-        // Accept a value that an event records under another name, unless it is short enough to match by chance.
+        // Treat the column as logged if its value appears in an event under another field name. Values of one or two
+        // characters do not count, because they could match by chance.
         if (partsOf(value).every((part) => part.length > 2 && values.has(part))) continue
         untold.set(key, {column, how, value, events: [...new Set(its.map(({type}) => type))]})
       }

@@ -3,7 +3,7 @@
 // keyed by the form's action, not by the page, which may show another record next.
 const person = document.querySelector('[data-person]')?.dataset.person ?? ''
 const prefix = `draft ${person} `
-/** The storage key that holds the draft key of the form being submitted. */
+/** When a form is submitted, the key of its saved draft is remembered in browser storage under this name. */
 const sent = 'draft-sent'
 /**
  * The forms whose drafts are stored here. Forms with `data-autosave` or `data-draft` keep their drafts on the server.

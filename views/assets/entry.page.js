@@ -98,8 +98,8 @@ function signs(count) {
 }
 
 /**
- * The submission key, receipt code and time of the matter in the form. They are set on the first submission and reused
- * after a correction.
+ * The submission key, receipt code and time of receipt of the matter being entered. They are generated on the first
+ * submit, and reused if the user fixes validation errors and submits again.
  */
 let taken = null
 let isBusy = false

@@ -17,8 +17,8 @@ function overLimit({files, dataset}, field) {
 }
 
 /**
- * Whether the file is a binary workbook above the lower size limit for that format. The signature is checked, because
- * many .xls files are really HTML.
+ * Whether the file is a binary Excel workbook that exceeds the stricter size limit for that format. For .xls, the first
+ * bytes are checked too, because many such files are really HTML.
  */
 async function isLargeBinary({files: [file], dataset}) {
   if (!(file?.size > Number(dataset.binaryBytes))) return false

@@ -5,7 +5,10 @@ const box = document.querySelector('#outbox')
 const entry = box?.dataset.entry
 const [again, longest] = [20_000, 300_000]
 
-/** The in-memory delivery status of each matter, by key: `sent` with its receipt, or `signed-out`. */
+/**
+ * The outcome of sending each queued matter to the server, by the matter's key. It is `sent`, with the receipt, or
+ * `signed-out`. This map is kept in memory only.
+ */
 const news = new Map()
 const onItsWay = new Map()
 let latest = null
@@ -32,8 +35,8 @@ async function inStore(act, mode = 'readwrite') {
 const stored = () => inStore((store) => store.getAll(), 'readonly').catch(() => [])
 
 /**
- * Sends a matter. Returns `{receipt}`, `{errors}` by field, `{signedOut}`, or `{}` if it is unknown whether the matter
- * arrived.
+ * Posts a petition that is queued in the browser. Returns `{receipt}` on success, `{errors}` keyed by field, or
+ * `{signedOut}`. Returns `{}` if it is unknown whether the server received it.
  */
 async function post({key, code, takenAt, fields}) {
   const body = new FormData()

@@ -26,7 +26,8 @@ async function ask(event) {
   const form = event.target
   const failed = form.querySelector('[data-failed]')
   event.preventDefault()
-  // Nothing is submitted yet, so the handler that disables the button must not run.
+  // Keep this submit event from reaching the handler that disables the submit button. The form is not sent until the
+  // passkey prompt succeeds.
   event.stopPropagation()
   failed.hidden = true
   try {

@@ -9,7 +9,8 @@ if (imprint && 'CSSMarginRule' in window) {
   const lines = [...imprint.querySelectorAll('[lang]')].map((line) => line.textContent)
   style.setProperty('--imprint', `"${CSS.escape(lines.join('\n'))}"`)
   const qr = imprint.querySelector('img')
-  // An image in a print margin can be sized only through its resolution. 20 mm is 76 pixels.
+  // CSS cannot set the width of an image in a printed page's margin. Set the QR code's resolution instead, so that it
+  // comes out 76 pixels (20 mm) wide.
   qr?.decode().then(() => style.setProperty('--imprint-qr', `image-set(url("${qr.src}") ${qr.naturalWidth / 76}x)`))
   classList.add('imprint-in-margin')
 }

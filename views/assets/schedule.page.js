@@ -129,7 +129,8 @@ const element = (name, properties) => Object.assign(document.createElement(name)
  */
 function openPanel({problems = [], warnings = []} = {}) {
   const isNew = !change.bar
-  // The days of an existing bar cannot be edited in the panel, so a problem with them leaves nothing to save.
+  // If a change to an existing bar has validation errors, hide the save button. The user could not fix them here,
+  // because the panel cannot edit that bar's dates.
   const canSave = isNew || problems.length === 0
   inPanel('#gantt-title').textContent = describe(change)
   inPanel('.gantt-reported').hidden = !canSave || !asksFirst(change.bar)
@@ -248,7 +249,10 @@ async function save() {
   focusBar(undo.engagementId, row.dataset.auditor, from)
 }
 
-/** Saves a changed bar. For a new bar, first opens the panel to choose the audit work. */
+/**
+ * Finishes editing a bar on the schedule chart. A moved or resized bar is saved, after confirmation if needed. A new
+ * bar first opens the panel for choosing its audit.
+ */
 function finish() {
   const {bar, row, from, to} = change
   if (!bar) {

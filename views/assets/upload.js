@@ -23,7 +23,10 @@ function advance({bar, percent}, {loaded, total, lengthComputable}) {
   percent.textContent = `${done}%`
 }
 
-/** Lists the chosen files in order. The user types their titles in that order, which the browser does not show. */
+/**
+ * Shows a numbered list of the selected files under a file input. The user must type the files' titles in the same
+ * order, and the browser itself does not show that order.
+ */
 function listChosen(input) {
   if (!input.files || !input.form?.elements.fileTitles) return
   const list = input.parentElement.querySelector('ol') ?? input.parentElement.appendChild(document.createElement('ol'))
@@ -35,8 +38,8 @@ function listChosen(input) {
 document.addEventListener('change', ({target}) => listChosen(target))
 
 /**
- * Selects the chosen files again, without those named in the errors, because a browser does not let the user deselect a
- * single file.
+ * After a rejected upload, restores the user's file selection without the files that the error messages name. The user
+ * could not do this alone, because browsers offer no way to deselect a single file.
  */
 function chooseAgain(input, chosen, errors) {
   const good = new DataTransfer()
@@ -70,7 +73,8 @@ function arrived(form, request) {
   const page = new DOMParser().parseFromString(request.responseText, 'text/html')
   const content = page.querySelector('#content')
   if (request.status >= 400 && content) return showRefused(form, content)
-  // The response came from a reverse proxy, so the page and the chosen files are kept.
+  // A response without `#content` came from a reverse proxy, not from Mukda. Show an error but stay on the page, so
+  // that the user keeps the selected files.
   if (!content) return stopped(form, request.status < 500 ? 'refused' : 'broken')
   const said = page.querySelector('.flash')
   if (said) sessionStorage.setItem(kept, said.outerHTML)

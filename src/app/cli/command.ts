@@ -64,7 +64,8 @@ export function readDateOption(option: string, input: string | undefined): strin
 
 /**
  * Runs `act` with this installation's `Deps`, as the console actor, and closes the database afterwards.
- * @param onOldData runs instead on the data of an earlier version, which is then not upgraded
+ * @param onOldData runs instead of `act` if the database is from an earlier version of Mukda. The database is then not
+ * upgraded.
  */
 export async function withDeps<T>(
   act: (deps: Deps, caller: Caller) => Promise<T>,

@@ -40,7 +40,10 @@ function createRowCheck<S extends Subject>(
     .select('id')
     .where(visible(ability, action, subject, table))
     .limit(1)
-  /** Returns whether a row has these values and a non-null value in the column `filled`. */
+  /**
+   * The returned function checks whether the user can see any row that matches `values`. `filled` names a column that
+   * must also be non-null in that row.
+   */
   return async (values: Record<string, unknown>, filled = 'id') =>
     (
       await rows

@@ -8,8 +8,8 @@ import type {Day} from '#thai'
 import {lastNumberFieldName, type OfficeSetupInput} from './office-start.fields.ts'
 
 /**
- * Loads the office's province and unused number registers. `version` increases with every change to a setting or to one
- * of these registers.
+ * Loads the data for the office setup form: the province's ID, and the registers that have not yet issued a document
+ * number. `version` detects concurrent edits, and increases whenever a setting or one of these registers changes.
  */
 export async function loadOfficeSetupState(db: Reader, today: Day) {
   const provinceId = await findRootUnitId(db)

@@ -18,8 +18,8 @@ import {cachedQuery} from './cached-query.ts'
 import type {Reader, Writer} from './database.ts'
 
 /**
- * A row of a trigram index. `shelves` holds the packed numbers of the buckets in which the trigram occurs. A trigram
- * can have several rows, which together hold all of its buckets.
+ * A row of the search index. A trigram is a sequence of three characters, and `shelves` is the compressed list of the
+ * buckets (groups of texts) that contain it. One trigram's list may be split across several rows.
  */
 export type TrigramTable = {trigram: number; id: string; shelves: Uint8Array}
 
@@ -32,7 +32,10 @@ type PendingEntries = {shelves: Map<number, number[]>; count: number}
 /** The maximum number of pending index entries. Above it, they are written early to save memory. */
 const maxPendingEntries = 1_000_000
 
-/** Once a trigram has this many rows, new entries are merged into its smaller rows. */
+/**
+ * The index entries of one trigram (a sequence of three characters) can be spread over several table rows. Once there
+ * are this many rows, new entries are merged with the smallest ones.
+ */
 const maxRowsPerTrigram = 8
 
 /** The maximum number of trigrams used from a search text. More would hardly narrow the result. */
@@ -56,8 +59,8 @@ export function createBucketIndex(table: string, number = 0) {
   )
 
   /**
-   * Queues the index entries for a text in a bucket. Call `write` before the transaction ends, or the text will not be
-   * found.
+   * Queues a text to be added to the search index under the number `bucket`. Call `write` before the transaction ends,
+   * or searches will not find the text.
    */
   async function note(db: Writer, bucket: number, text: string): Promise<void> {
     const notes = noted.get(db) ?? {shelves: new Map<number, number[]>(), count: 0}
@@ -105,8 +108,9 @@ export function createBucketIndex(table: string, number = 0) {
   }
 
   /**
-   * Loads the packed bucket lists for each trigram of `part`, rarest trigram first. The bucket of a matching text is
-   * listed under every trigram.
+   * Looks up each three-character sequence (trigram) of the search text `part` in the index. Returns, for each trigram,
+   * the packed lists of buckets (groups of texts) that contain it, rarest trigram first. A bucket can hold a match only
+   * if it is listed for every trigram.
    */
   async function listsOf(db: Reader, part: string): Promise<Uint8Array[][]> {
     const sought = buildTrigramQuery(part)
@@ -129,7 +133,10 @@ export function createBucketIndex(table: string, number = 0) {
     return left
   }
 
-  /** Returns the numbers of the buckets (groups of texts) in which a text may contain all of the given substrings. */
+  /**
+   * Returns the numbers of the buckets (groups of indexed texts) that are candidates for containing all the search
+   * terms. There can be false positives, so the caller must still check the texts.
+   */
   async function findAll(db: Reader, [first = '', ...others]: readonly string[]): Promise<SortedBucketNumbers> {
     let left = await find(db, first)
     for (const part of others) if (left.length > fewBuckets) left = intersectBuckets(left, await find(db, part))

@@ -59,7 +59,7 @@ export function packBuckets(buckets: SortedBucketNumbers): Buffer {
   return bytes.subarray(0, length)
 }
 
-/** Unpacks several lists into one, without duplicates. */
+/** Decodes several compressed lists of bucket numbers and merges them into one sorted list without duplicates. */
 export function unpackBuckets(packed: readonly Uint8Array[]): SortedBucketNumbers {
   const all = new Uint32Array(packed.reduce((sum, {length}) => sum + length, 0))
   let count = 0
@@ -82,7 +82,7 @@ export function unpackBuckets(packed: readonly Uint8Array[]): SortedBucketNumber
   return packed.length > 1 ? sortUniqueBuckets(buckets) : buckets
 }
 
-/** Sorts buckets in place and drops duplicates. */
+/** Sorts search index bucket numbers in place, and returns them without duplicates. */
 export function sortUniqueBuckets(buckets: SortedBucketNumbers): SortedBucketNumbers {
   buckets.sort()
   let count = 0
@@ -91,7 +91,10 @@ export function sortUniqueBuckets(buckets: SortedBucketNumbers): SortedBucketNum
   return buckets.subarray(0, count)
 }
 
-/** The buckets of the first list that are also in the second or, with `without`, those that are not. */
+/**
+ * Intersects two sorted lists of bucket numbers from the search index. If `without` is true, returns the numbers in
+ * `some` that are missing from `others` instead.
+ */
 export function intersectBuckets(
   some: SortedBucketNumbers,
   others: SortedBucketNumbers,

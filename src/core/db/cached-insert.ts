@@ -100,7 +100,8 @@ async function writeMany<T extends keyof Database & string>(
   for (let from = 0; from < rows.length; from += maxBatchRows) {
     const batch = rows.slice(from, from + maxBatchRows)
     const sql = `${head}${tuple}${`, ${tuple}`.repeat(batch.length - 1)}${end}`
-    // Prepare the statement only once: a server takes about as long to parse this many values as to store them.
+    // All full batches have the same SQL, so reuse its prepared statement. A database server takes about as long to
+    // parse a statement of this size as to store its rows.
     if (batch.length === maxBatchRows) markStatementReusable(sql)
     const parameters = batch.flatMap((row) => Object.values(row))
     await db.executeQuery({...one, sql, parameters})

@@ -3,7 +3,7 @@
 const maxStatements = 1000
 const reusableStatements = new Set<string>()
 
-/** Marks a statement as one that will be used again. */
+/** Marks this SQL text as frequently used, so that a database server prepares it only once per connection. */
 export function markStatementReusable(text: string): void {
   if (reusableStatements.size >= maxStatements) reusableStatements.clear()
   reusableStatements.add(text)

@@ -35,7 +35,7 @@ export function cachedConcatenatedQuery<R>(shape: string, make: () => Concatenat
   return made
 }
 
-/** The columns that a list shows. */
+/** Describes the columns that `buildConcatenatedQuery` selects for a list page. */
 export type ConcatenatedColumns<R> = {
   columns: Columns<R>
   /** The columns that the statement sorts by. They must also be selected in the inner query that applies the limit. */

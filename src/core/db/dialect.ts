@@ -189,8 +189,8 @@ export const forceIndexHint = (db: Pick<Reader, 'getExecutor'>, index: string): 
   isDatabaseServer(db) ? ` force index (${index})` : ` indexed by ${index}`
 
 /**
- * Joins tables in the order in which they are written. A server prefers to begin with the smallest table and would then
- * have to sort all rows.
+ * Makes a database server join the tables in the order in which the query lists them. Otherwise it tends to start with
+ * the smallest table, and then has to sort all rows.
  */
 export const forceJoinOrder = <Q extends {modifyFront(modifier: Expression<unknown>): Q}>(
   db: Pick<Reader, 'getExecutor'>,

@@ -1,4 +1,5 @@
-// Replaces everything in a database, in steps that are small enough for a cluster.
+// Rebuilds a database from scratch, for example to restore a backup. The work is split into small steps, so that it
+// also fits within a database cluster's limits.
 
 import type {Kysely} from 'kysely'
 import {yieldToEventLoop} from './batches.ts'
@@ -27,7 +28,10 @@ type RestoreContent = {migrations: readonly string[]; pieces: AsyncIterable<{tab
 export type RebuildOptions = MigrationProgress & {
   /** If false, the database stays at the schema version of the restored data, and later migrations are not run. */
   upgrades?: boolean
-  /** Called for each migration that creates the content's tables. `onStep` is called for the later migrations. */
+  /**
+   * Reports progress for each migration that builds the schema of the data being restored. Migrations that then upgrade
+   * the data report to `onStep` instead.
+   */
   onCreateStep?: MigrationProgress['onStep']
 }
 
@@ -47,7 +51,8 @@ export async function rebuildDatabase(
   await withMigrationLease(
     db,
     async (renewLease) => {
-      // The embedded database is synchronous, so requests for the progress are answered only between the steps.
+      // The embedded database blocks the event loop while it works. Yield between steps, so that the server can answer
+      // the browser's requests for the restore's progress.
       const renew = () => renewLease().then(() => yieldToEventLoop())
       if (!(await isRestoring(db))) await claimForRestore(db, isUnused)
       const tables = (await readSchemaLines(db)).map((line) => line.split(' ')[0] ?? '')

@@ -30,7 +30,10 @@ export const updateRow = <T extends TableName>(
 /** Selects a batch of records: either by ID, or the next `limit` records after the ID `after`. */
 export type RecordBatchSelector = {ids: string[]} | {after: string | null; limit: number}
 
-/** The rows of `query` that are in the batch, in order of the column `id`. */
+/**
+ * Runs `query` for one batch of records, sorted by the column `id`. The batch is either a list of IDs, or the next
+ * `limit` rows after a given ID.
+ */
 export function readBatch<Tables, From extends keyof Tables, Row>(
   query: SelectQueryBuilder<Tables, From, Row>,
   id: NoInfer<StringReference<Tables, From>>,

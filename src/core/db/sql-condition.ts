@@ -3,8 +3,8 @@ import {createObjectCache} from '#lib'
 import type {Database, Reader} from './database.ts'
 
 /**
- * A condition as SQL text, with a `?` for each value. Kysely takes it like any expression, and `cachedQuery` as a
- * value: conditions with the same text share one compiled query.
+ * A condition as SQL text, with a `?` for each value. It can be used in Kysely like any other expression. It can also
+ * be passed as an argument to a `cachedQuery`, where conditions with the same text share one compiled query.
  */
 export class SqlCondition implements Expression<SqlBool> {
   readonly text: string

@@ -18,8 +18,8 @@ type Access = {
   /** Builds the upsert clause that overwrites these columns. */
   overwriting(columns: string[]): string
   /**
-   * Whether an error means that `table_change` does not exist yet or access to it is denied. Nothing is announced or
-   * cached in that case.
+   * Whether an error means that the `table_change` table is missing or inaccessible. In that case, this process does
+   * not notify other processes of its writes, and does not cache query results.
    */
   isUnavailable(error: unknown): boolean
 }
@@ -32,8 +32,8 @@ export type TableChanges = ReturnType<typeof trackTableChanges>
  */
 export function trackTableChanges({read, overwriting, isUnavailable}: Access) {
   /**
-   * This process's `table_change` rows that no commit is using. Concurrent commits each take their own row, so they
-   * neither wait nor conflict.
+   * A pool of this process's idle rows in `table_change`. Each commit borrows one row to record which tables it
+   * changed, so concurrent commits do not block or conflict with each other.
    */
   const freeRows: Row[] = []
   const seen = new Map<string, Omit<Row, 'id'>>()
@@ -68,8 +68,9 @@ export function trackTableChanges({read, overwriting, isUnavailable}: Access) {
 
   return {
     /**
-     * Records the written tables as the last statement of a transaction, then calls `commit`. After a failed commit the
-     * row is not reused, because it may still be locked.
+     * Tells other processes which tables a transaction changed, by writing a `table_change` row as its last statement,
+     * and then calls `commit`. These rows are normally reused. A row is not reused after a failed commit, because it
+     * may still be locked.
      */
     async announce(connection: DatabaseConnection, tables: Iterable<string>, commit?: () => Promise<void>) {
       const row = freeRows.pop() ?? {id: newId(), serial: 0, byTable: {}}
@@ -91,8 +92,8 @@ export function trackTableChanges({read, overwriting, isUnavailable}: Access) {
     },
 
     /**
-     * Loads the table changes committed before `moment`, and all of this process's own commits. Returns false if they
-     * cannot be read.
+     * Refreshes this process's knowledge of which tables have changed. Afterwards it covers every commit before
+     * `moment`, and every commit of this process. Returns false if the changes cannot be read from the database.
      */
     catchUp(moment: number): Promise<boolean> {
       if (lastLook.at <= Math.max(moment, committedAt))

@@ -7,8 +7,8 @@ import {isDatabaseServer, isLockConflictError} from './dialect.ts'
 const recheckMs = 5000
 const probeTimeoutMs = 3000
 /**
- * The number of test rows written to the embedded database: about 120 KB, more than a sign-in writes. A single page
- * might still fit into the write-ahead log when real writes no longer do.
+ * How many rows the health check writes to the embedded database. They total about 120 KB, which is more than a sign-in
+ * writes. A tiny test write could still fit into the write-ahead log when there is no room left for real writes.
  */
 const embeddedRows = 150
 const location = 'ก'.repeat(255)
@@ -37,8 +37,9 @@ export function createWriteProbe(db: Kysely<Database>): (now: string) => Promise
       .finally(() => {
         isUnderWay = false
       })
-    // A timeout counts as failure on a server, which blocks when its disk is full. The embedded database blocks only
-    // during a long transaction, such as an import.
+    // On a database server, a test write that times out counts as failed, because a server blocks when its disk is
+    // full. On the embedded database it counts as successful, because that blocks only during a long transaction such
+    // as an import.
     answer = Promise.race([attempt, pause(probeTimeoutMs, !isDatabaseServer(db), {ref: false})])
     return answer
   }

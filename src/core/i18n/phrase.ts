@@ -1,5 +1,5 @@
-// Parses a message with values once: `{{name}}`, `{{count, number}}`, and the text between them.
-// i18next parses it at every call, which makes the list of officials at least 15 % slower.
+// Compiles a translation that has placeholders, such as `{{name}}` or `{{count, number}}`, into a reusable function.
+// i18next would parse the text again on every call, which makes the list of officials at least 15 % slower.
 export type MessageFormatters = Record<string, (value: unknown) => string>
 export type CompiledMessage = (values: Record<string, string | number>) => string
 

@@ -35,8 +35,9 @@ function partInEnglish(part: string): string {
 }
 
 /**
- * Translates each part of a text (separated by ` · `) whose Thai consists only of known terms. A name or free text
- * stays unchanged, even if it contains a term.
+ * Translates Thai glossary terms in a text into English. The text is split at ` · `, and a part is translated only if
+ * all its Thai words are in the glossary. A name or free text therefore stays unchanged, even if it contains a glossary
+ * term.
  */
 export const termsInEnglish = (text: string): string =>
   thai.test(text) ? text.split(' · ').map(partInEnglish).join(' · ') : text

@@ -48,7 +48,8 @@ export function readMessageAreas(lang: Lang): Record<string, unknown> {
   const areas = {}
   for (const file of messageFiles(lang).sort((one, other) => (basename(one) < basename(other) ? -1 : 1))) {
     const read = once(() => readArea(file))
-    // `defineProperty` throws if two folders have a file for the same area.
+    // Each translation file becomes a lazily loaded property named after the file. If two folders contain files with
+    // the same name, `defineProperty` throws.
     Object.defineProperty(areas, basename(file, '.json'), {get: read, enumerable: true})
   }
   return areas

@@ -6,7 +6,10 @@ import type {Actor, Role} from './actor.ts'
 import type {ConditionSource} from './conditions.ts'
 import {type Mandate, mandateAgencyKey} from './mandate.ts'
 
-/** Each module adds its subjects, with the actions that exist on them: `Official: 'read' | 'correct'`. */
+/**
+ * Maps each record type to the actions that can be permitted on it. Modules extend this interface, for example with
+ * `Official: 'read' | 'correct'`.
+ */
 // biome-ignore lint/suspicious/noEmptyInterface: modules add to it
 export interface Permissions {}
 export type Subject = keyof Permissions
@@ -84,7 +87,8 @@ export function buildAbility(
     },
     forbid: cannot as Define,
     has: (...wanted) => granted(wanted).length > 0,
-    // Share one array per set of role assignments, because a hundred rules would otherwise each hold a copy.
+    // Cache the array of unit IDs for each combination of role grants. Otherwise about a hundred permission rules would
+    // each hold their own copy.
     units: (...wanted) =>
       unitLists.getOrInsertComputed(
         granted(wanted)
@@ -114,7 +118,10 @@ export function buildAbility(
   return new AbilityOnDemand(last)
 }
 
-/** Whether a condition has an empty `$in`, as with the units of a role that the actor does not have. */
+/**
+ * Whether a permission condition can never match, because it has an empty `$in` list. For example, a rule for the units
+ * of a role becomes `{unitId: {$in: []}}` if the user lacks that role.
+ */
 const matchesNoRows = (condition: unknown): boolean =>
   typeof condition === 'object' &&
   condition !== null &&

@@ -11,7 +11,10 @@ export type PermissionCondition = Comparison | {kind: 'and' | 'or' | 'not'; of: 
 
 type Comparison = {kind: 'compare'; field: string; operator: Operator; value: Value | Value[]}
 
-/** Conditions as abilities write them: `{unitId: {$in: [...]}, status: 'x'}`, with `$and`, `$or`, `$not`. */
+/**
+ * A permission rule's condition before parsing, such as `{unitId: {$in: [...]}, status: 'x'}`. Conditions can be
+ * combined with `$and`, `$or` and `$not`.
+ */
 export type ConditionSource = {[key: string]: unknown}
 
 const operators = new Set<string>(['eq', 'ne', 'lt', 'lte', 'gt', 'gte', 'in', 'nin'])

@@ -1,13 +1,16 @@
-// Authority to decide in another's place: delegated by an order, or acting for an office whose holder is missing or
-// away.
+// Defines mandates. A mandate lets someone decide on behalf of an office holder. The power is either delegated by an
+// order, or held temporarily while the position is vacant or its holder is away.
 
-/** Offices whose holders give opinions and decide, from the lowest to the highest. */
+/**
+ * The positions whose holders can comment on or decide an approval request, from the most junior to the most senior.
+ */
 export const approverOffices = ['unit-head', 'head-of-office', 'deputy-governor', 'governor'] as const
 export type Office = (typeof approverOffices)[number]
 
 /**
- * `delegated` ปฏิบัติราชการแทน: by an order with its matters and limits; `acting-for` รักษาราชการแทน: for a head who is
- * absent or not appointed; `acting-in` รักษาการในตำแหน่ง: in a vacant position (Civil Service Act s.68).
+ * The ways in which someone can exercise another office's authority. `delegated` (ปฏิบัติราชการแทน): an order delegates
+ * certain decisions, within limits. `acting-for` (รักษาราชการแทน): the person stands in for a head who is absent or not
+ * yet appointed. `acting-in` (รักษาการในตำแหน่ง): the person fills a vacant position (Civil Service Act s.68).
  */
 export const mandateKinds = ['delegated', 'acting-for', 'acting-in'] as const
 export type MandateKind = (typeof mandateKinds)[number]
@@ -18,13 +21,19 @@ export type Mandate = {
   office: Office
   /** The position title of the mandate holder, as printed under their signature. */
   position: string
-  /** The kinds of approval request it covers; null for all. */
+  /** The types of approval request that the mandate holder may sign, or null for all types. */
   matters: string[] | null
   /** The maximum amount that the mandate holder may approve, in satang, or null for no limit. */
   limit: number | null
-  /** Units whose approval requests it covers, each including the units that report to it. */
+  /**
+   * The agencies whose approval requests the mandate holder may decide. The units that report to these agencies are
+   * covered too.
+   */
   agencyIds: string[]
 }
 
-/** The key under which `UnitsByScope` holds the units of one of a mandate's agencies. */
+/**
+ * Builds a lookup key for `UnitsByScope` from a mandate and one agency that it covers. The entry under that key holds
+ * the agency's units.
+ */
 export const mandateAgencyKey = ({id}: Mandate, agencyId: string): string => `${id} ${agencyId}`

@@ -8,21 +8,25 @@ import type {Ability} from './ability.ts'
 import {type ConditionSource, type PermissionCondition, parsePermissionCondition} from './conditions.ts'
 
 /**
- * The precheck is disabled above this many rows, because rereading them after every change would cost more than it
- * saves.
+ * The maximum number of rows that `createRowPrecheck` caches. With more rows the precheck is skipped, because reloading
+ * them after every change would cost more than it saves.
  */
 const maxRows = 1000
 
 /** The values that occur in each column. */
 type Columns = Map<string, Set<unknown>>
 
-/** Selects one user's rows: rules from `ability.rulesFor`, or a condition such as `{accountId}`. */
+/**
+ * Describes which rows belong to a user. It is either the user's permission rules from `ability.rulesFor`, or a plain
+ * condition such as `{accountId}`.
+ */
 type UserFilter = ReturnType<Ability['rulesFor']> | ConditionSource
 
 /**
- * Creates a cached check of whether a per-user query could find any rows. `selectForAllUsers` must select at least that
- * query's rows for all users, with the columns that identify their owners, and must pass `day` on unchanged. False
- * means that there are no rows. True only means that the query must run, and grants no permission.
+ * Creates a cached check that lets a per-user query be skipped when it would find nothing. The check returns false if
+ * the user has no rows. True means only that the real query must run, and grants no permission. `selectForAllUsers`
+ * must return every row that the real query could return for any user, with the columns that identify the row's owner.
+ * It must pass `day` on unchanged.
  */
 export function createRowPrecheck<Tables, From extends keyof Tables, Row>(
   selectForAllUsers: (db: Reader, day: string) => SelectQueryBuilder<Tables, From, Row>,
@@ -48,8 +52,8 @@ function collectColumnValues(rows: object[]): Columns | null {
 }
 
 /**
- * Whether any row could match the condition. It is ruled out only if it requires strings that do not occur in
- * `columns`.
+ * Whether any row could satisfy a permission condition. `columns` holds the values that occur in each column. The
+ * answer is false only if the condition requires a string that no row has, such as an account ID that never occurs.
  */
 function mayMatch(condition: PermissionCondition, columns: Columns): boolean {
   if (condition.kind === 'and') return condition.of.every((part) => mayMatch(part, columns))

@@ -7,8 +7,9 @@ import type {Ability, Action, Subject} from './ability.ts'
 import {type ConditionSource, conditionToSql, parsePermissionCondition, sqlFalse, sqlTrue} from './conditions.ts'
 
 /**
- * The rows of `alias` on which the ability allows the action (or allows it for one field). As in CASL, later rules
- * override earlier ones: starting from nothing, each rule in turn adds its rows or takes them away.
+ * Builds an SQL condition for the rows of table `alias` on which the user may perform `action`, optionally on a single
+ * `field`. As in CASL, later permission rules override earlier ones. The condition starts with no rows; each allow rule
+ * adds rows, and each forbid rule removes rows.
  */
 export function visible<S extends Subject>(
   ability: Ability,
@@ -35,8 +36,8 @@ export const withoutIndex = (rows: Expression<SqlBool>): Expression<SqlBool> =>
   sql<SqlBool>`case when ${rows} then 1 else 0 end = 1`
 
 /**
- * A condition that the subquery `ids` has a row with this `id`. It uses `exists`, because with `in` the embedded database
- * would first list all the IDs.
+ * Builds an SQL condition that is true if the subquery `ids` returns `id`. It uses `exists` rather than `in`, which
+ * would make the embedded database compute the whole list of IDs first.
  */
 export const subqueryHasId = (ids: Expression<unknown>, id: string | Expression<unknown>): Expression<SqlBool> =>
   sql<SqlBool>`exists (select 1 from ${ids} as known where known.id = ${id})`

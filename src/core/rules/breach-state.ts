@@ -20,7 +20,10 @@ export type BreachState = 'open' | 'late' | 'past'
 type Breach = Pick<Evaluation, 'outcome' | 'version' | 'dueOn' | 'reasons'>
 type Failure = {leaf: RuleComparison; reason: EvaluationReason}
 
-/** Returns the state of a breach, and null for any other outcome. */
+/**
+ * Classifies a breach of a rule as `open`, `late` or `past` (see `BreachState`). Returns null if the evaluation found
+ * no breach.
+ */
 export function breachState(
   rule: Rule,
   evaluation: Breach,
@@ -38,16 +41,17 @@ export function breachState(
     version.requires,
     (leaf) => !failed.has(leaf) || irreversible.includes(leaf),
   )
-  // In a duty of several steps, an early step may have been late while the next step still has time.
+  // A duty may have several steps. If one was done late and the next is not overdue yet, there is nothing to fix now,
+  // so the breach is not reported as open.
   const awaitsNextStep = irreversible.length > 0 && evaluation.dueOn >= asOf
   if (isDone || awaitsNextStep) return irreversible.some((leaf) => isTimeLimit(version, leaf)) ? 'late' : 'past'
   return rule.lapses ? 'past' : 'open'
 }
 
 /**
- * Finds the actions that were completed after their deadline and whose dates the rule's message does not mention.
- * `stated` holds the values that the message does mention. Returns the failed date comparison for each such action.
- * Messages often omit the completion date, because the same text is used while the action is still outstanding.
+ * Finds the dates of late actions that a breach's message does not mention, and returns the failed comparison for each.
+ * `stated` holds the values that the message does mention. A message often omits the completion date, because the same
+ * text is shown before the action is done.
  */
 export function listUnmentionedLateCompletions(
   rule: Rule,
@@ -57,8 +61,8 @@ export function listUnmentionedLateCompletions(
   const version = breachedVersion(rule, evaluation)
   if (!version || evaluation.dueOn === null) return []
   const isLateAct = ({reason}: Failure) => reason.fact in rule.subject.facts && dateLimits.includes(reason.operator)
-  // If any one of several actions satisfies the rule, the earliest action is the one that counts as having satisfied
-  // it.
+  // A rule may accept any one of several actions, and the earliest of them is the one that counts. If that action's
+  // date is already in `stated`, return none of the alternatives.
   function unlessEarliestIsStated(alternatives: Failure[]) {
     const acts = alternatives
       .filter(isLateAct)
@@ -94,9 +98,9 @@ function failedComparisons(
 }
 
 /**
- * Returns the comparisons that make a condition false because a date or number exceeds its limit. A comparison inside
- * an `any` group is omitted if another member of the group is true, as when a deadline moved to the next working day.
- * `selectAlternatives` can filter the comparisons returned for each `any` group.
+ * Explains why a condition is false, by listing the comparisons in which a date or number exceeds its limit. An `any`
+ * (OR) group that is true adds nothing: for example, a missed deadline is not listed if the action met the alternative
+ * deadline of the next working day. `selectAlternatives` can filter the results of each `any` group.
  */
 function exceededLimits(
   condition: RuleCondition,
@@ -114,13 +118,16 @@ function exceededLimits(
 const dateLimits = ['onOrBefore', 'before']
 const upperLimits = [...dateLimits, 'lessThanInclusive', 'lessThan']
 
-/** Whether a recorded date or number is past its limit. No further act can change that. */
+/**
+ * Whether a failed comparison is a recorded date or number that went over its upper limit, such as a report sent late.
+ * Nothing done afterwards can fix such a failure.
+ */
 const isExceeded = ({fact, operator, actual, expected}: EvaluationReason): boolean =>
   upperLimits.includes(operator) && fact !== 'asOf' && actual !== null && expected !== null
 
 /**
- * Whether a comparison checks a time limit. A numeric comparison does so if its limit is a rule parameter that is also
- * used to compute the deadline, such as the 72 hours allowed for sending a notice.
+ * Whether a rule's comparison checks a deadline. A limit on a date always does. A limit on a number does if it is a
+ * parameter from which the rule also computes its due date, such as the 72 hours allowed for sending a notice.
  */
 const isTimeLimit = ({dueOn}: RuleVersion, {operator, value}: RuleComparison): boolean =>
   dateLimits.includes(operator) ||

@@ -16,7 +16,7 @@ export const createProblemReporter =
   (property, key, values) =>
     problems.push({file, property, message: {key: `rules.load.${key}`, ...(values ? {values} : {})}})
 
-/** One line per problem. */
+/** Formats each error in the rule files as one line: `file: property: message`. */
 export const formatCatalogueProblems = (problems: readonly CatalogueProblem[], lang: 'th' | 'en'): string[] =>
   problems.map(({file, property, message}) => {
     const place = property ? `${file}: ${property}` : file

@@ -47,7 +47,10 @@ export const isParameterReference = (operand: Operand): operand is {parameter: s
 
 type Terms = Readonly<Record<string, RuleFunctionDefinition>>
 
-/** The facts a comparison depends on, including those its terms are computed from. */
+/**
+ * Lists the names of the facts (record values) that one comparison in a rule reads. If the comparison uses a computed
+ * value (a term), the facts that go into that calculation are listed.
+ */
 export function listReferencedFacts({value, ...left}: {value?: Operand} & FactReference, terms: Terms): string[] {
   const right = value !== undefined && isFactReference(value) ? listReferencedFacts(value, terms) : []
   return [...expandReference(left, terms), ...right]

@@ -20,7 +20,10 @@ export function percentRoundedDown(amount: number, percent: number, step: number
   return Number((whole.units * part.units) / (BigInt(step) * 10n ** BigInt(whole.scale + part.scale + 2))) * step
 }
 
-/** The shortest decimal that stands for a number: 4.48 is 448 hundredths. */
+/**
+ * Converts a number to an exact decimal, using its shortest string form. For example, 4.48 becomes `{units: 448n,
+ * scale: 2}`.
+ */
 function toDecimal(number: number): Decimal {
   const [mantissa = '', exponent = '0'] = String(number).split('e')
   const [whole = '', fraction = ''] = mantissa.split('.')

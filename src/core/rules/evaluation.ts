@@ -23,9 +23,10 @@ export type EvaluationReason = {
 export type MissingRuleData = {facts: readonly string[]; holidayYears: readonly number[]; recordsBeginOn?: Day}
 
 /**
- * The result of evaluating a rule for one subject. `version` is the start date of the version applied, or null if none
- * was in force. `dueOn` is the deadline, and `nextOn` the date until which a met rule stays met. `parameters` are the
- * values used, including office-defined ones. `fingerprint` changes when the version's logic or a value changes.
+ * The result of checking one record against a rule. `version` is the start date of the rule version used, or null if
+ * none was in force. `dueOn` is the deadline. If the rule is met, it stays met until `nextOn`. `parameters` holds the
+ * values used, including any that the office has set. `fingerprint` changes when the rule's logic or one of those
+ * values changes.
  */
 export type Evaluation = {
   rule: string

@@ -1,4 +1,5 @@
-// Law as data: the format of rule files, the facts that modules declare for them, and results as sentences.
+// Compliance rules, which express legal requirements as data files. Covers the files' format, the facts that modules
+// provide for the rules to check, and the wording of the results.
 
 export {breachState} from './breach-state.ts'
 export {

@@ -23,8 +23,8 @@ import type {Facts, Subject} from './subject.ts'
 export interface RuleSubject {
   subject: Subject
   /**
-   * The IDs of rules that were written for another record type but also apply to this type. They must all come from the
-   * same record type. This type must supply the values that those rules check, and has no rules of its own.
+   * The IDs of another record type's rules that should run on this type's records. All must come from the same type. A
+   * type that borrows rules must supply the facts that they check, and has no rules of its own.
    */
   borrows?: readonly string[]
   /**
@@ -55,8 +55,8 @@ export interface RuleSubject {
    */
   within?(db: Reader, page: {subject: string; id: string}): Expression<unknown> | null
   /**
-   * Set if the records have no page of their own. The page that `within` refers to then shows all their results, not
-   * only the urgent ones.
+   * Set if these records have no page of their own. Their parent record's page (see `within`) then shows all their
+   * compliance results, not only the urgent ones.
    */
   hasNoPage?: true
   /**
@@ -70,13 +70,14 @@ export interface RuleSubject {
    */
   changesBack?: true
   /**
-   * A faster alternative to `changesBack` for large tables. Lists the dates after `after` on which the records' dated
-   * rows begin or end; no fact reverts between two such dates. `ids` limits the records, and null means all.
+   * Lists the dates after `after` on which a history row of these records begins or ends. Between two such dates, no
+   * fact can change and then change back. For large tables this is faster than `changesBack`, which loads the facts for
+   * every date. A null `ids` means all records.
    */
   turningDays?(db: Reader, after: Day, ids: string[] | null): Promise<FactChangeDate[]>
   /**
-   * Finds the records whose facts are affected by events of other records. If omitted, an event affects only its own
-   * record.
+   * Declares which events on other records can change this record type's compliance facts. `ids` finds the records that
+   * such events affect. If omitted, an event affects only its own record.
    */
   touchedBy?: Required<EventFilter> & {ids(db: Reader, events: readonly RecordedEvent[]): Promise<string[]>}
 }
@@ -116,12 +117,15 @@ export type RuleRecord = {
   label: string
   unitId: string | null
   /**
-   * Another unit that is responsible for the listed `rules` (by default all) and is assigned their results. A null
-   * `unitId` means a body outside the unit register.
+   * Set if a unit other than the record's own must comply with `rules` (by default, all rules). The compliance results
+   * of those rules are assigned to that unit. A null `unitId` means an outside body that is not in the unit register.
    */
   owedBy?: {unitId: string | null; rules?: readonly string[]}
   facts: Facts
-  /** For each rule that the record may owe several times, its occurrences, oldest first. Each gets its own result. */
+  /**
+   * Some rules apply to the same record repeatedly, for example once a year. This maps each such rule to its
+   * occurrences, oldest first. Each occurrence gets its own compliance result.
+   */
   occurrences?: Readonly<Record<string, readonly Occurrence[]>>
   /**
    * True if the record itself is no longer checked, as with an official who has left. The recurring duties listed in

@@ -46,7 +46,10 @@ const labels = z.strictObject({th: text, en: text})
 const comparison = z.strictObject({fact: text, operator: text, holds: z.boolean()})
 const specialSentence = labels.extend({when: z.array(comparison).min(1, 'rules.load.emptyList')})
 const sentence = labels.extend({instead: z.array(specialSentence).min(1, 'rules.load.emptyList').optional()})
-/** Marks a breach sentence whose case violates only an office-defined deadline or value, and no law. */
+/**
+ * In a rule file, `missed: true` on a breach message means that no law is broken in that case. Only a deadline or value
+ * set by the office itself was missed.
+ */
 const missed = {missed: z.literal(true).optional()}
 const breachSentence = labels.extend({
   ...missed,
@@ -79,7 +82,10 @@ export const ruleSchema = z.strictObject({
   id: text,
   subject: text,
   title: labels,
-  /** What went wrong, as the heading of a breach. An office's own rules may have none. */
+  /**
+   * The heading shown when the rule is breached, which says what went wrong. Rules that an office writes itself may
+   * omit it.
+   */
   breachTitle: labels.optional(),
   /**
    * Describes how Mukda's forms or calculations enforce this rule. The compliance statement lists such rules
@@ -133,8 +139,8 @@ export type ExpectedComparison = z.infer<typeof comparison>
 export type RuleCase = z.infer<typeof ruleTestCasesSchema>[number]
 
 /**
- * One version of the law, with its conditions checked. `to` is null while it is in force. `fingerprint` changes with
- * its meaning.
+ * A validated version of a legal rule, in force between `from` and `to`. `to` is null if it is still in force.
+ * `fingerprint` changes whenever the version's meaning does.
  */
 export type RuleVersion = {
   from: Day
@@ -151,7 +157,8 @@ export type RuleVersion = {
   terms: Readonly<Record<string, RuleFunctionDefinition>>
   fingerprint: string
   /**
-   * Parameters that used to be office settings, each with the date from which an approved rule change fixes its value.
+   * Some rule parameters used to take their value from an office setting. This maps each one to the date from which an
+   * approved rule change sets its value instead.
    */
   fixedFrom?: Readonly<Record<string, Day>>
 }

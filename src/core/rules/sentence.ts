@@ -83,9 +83,11 @@ function undecidedSentence(rule: Rule, {missing}: Evaluation, lang: Lang): strin
 }
 
 function resolvePlaceholder(name: string, evaluation: Evaluation): RecordedFactValue {
-  // If the rule calculates no such date, fall through: some subjects have a fact with the same name.
+  // `dueOn` and `nextOn` normally mean the dates that the rule calculated. If it calculated none, keep looking, because
+  // some record types have a value of their own with that name.
   if ((name === 'dueOn' || name === 'nextOn') && evaluation[name] !== null) return evaluation[name]
-  // A fact takes precedence over a parameter of the same name, which remains available as `expected.<fact>`.
+  // If a compared value of the record and a rule parameter have the same name, the placeholder gets the record's value.
+  // A sentence can still refer to the parameter as `expected.<fact>`.
   const compared = evaluation.reasons.find(({fact}) => fact === name)
   if (compared) return compared.actual ?? null
   const parameter = evaluation.parameters[name]

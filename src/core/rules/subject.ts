@@ -19,11 +19,14 @@ type Kind =
   /** A date. A future date counts as not having happened, unless `plan` marks it as a planned date. */
   | {type: 'date'; plan?: true; absent?: null}
   /**
-   * A timestamp with a time zone. It counts as not having happened before its date in Bangkok. Terms derive dates and
-   * hours from it.
+   * A timestamp with a time zone. A check made as of an earlier date (Bangkok time) treats it as not having happened
+   * yet. Rules use it through computed values (terms), which derive dates and hours from it.
    */
   | {type: 'instant'}
-  /** A count: never negative, nor higher than the count named by `atMost`. `absent`: the value of a missing fact. */
+  /**
+   * A count, which cannot be negative. `atMost` names another count that it must not exceed. `absent` is the default if
+   * no value is supplied.
+   */
   | {type: 'int'; atMost?: string; absent?: number}
   | {type: 'number'}
   | {type: 'flag'; absent?: boolean}
@@ -35,10 +38,10 @@ type Kind =
   | {type: 'list'; values?: readonly string[]}
 
 /**
- * The declaration of a fact that rules can check. `confidential`: the value never appears in a stored result or
- * sentence. `valueKeys`: the message keys that label coded values. `ofOccurrence`: only the occurrences of a duty have
- * the fact, so an office's own rule cannot use it. `disciplinary`: a rule that reads the fact counts only in the
- * confidential annex of the compliance statement.
+ * Declares a value of a record (a fact) that compliance rules can check. If `confidential`, the value never appears in
+ * a stored result or message. If `disciplinary`, rules that use it are reported only in the compliance statement's
+ * confidential annex. If `ofOccurrence`, it exists only for each repetition of a duty, so office-defined rules cannot
+ * use it. `valueKeys` maps coded values to the message keys of their labels.
  */
 export type Fact = Kind & {
   label: Bilingual
@@ -55,10 +58,10 @@ export type Fact = Kind & {
 export type RuleFunctionParameter = {from: 'fact' | 'facts' | 'parameter'; type: FactType; optional?: true}
 
 /**
- * A function that rule conditions can use to compute a value. `compute` receives the arguments written in the rule
- * file, with their declared types and never null. It returns undefined if the result cannot be known, as without a
- * holiday table. `exactlyOne` lists arguments of which exactly one is required. `words` describes the term on a rule's
- * page, with arguments as `{{names}}`.
+ * A function that rule conditions can use to calculate a value, such as a deadline. `compute` receives the arguments
+ * from the rule file, with their declared types and never null. It returns undefined if the value is unknown, for
+ * example because the holiday table is missing. `exactlyOne` lists alternative arguments, of which a rule must pass
+ * exactly one. `words` is the description shown on the rule's page, with a `{{name}}` placeholder for each argument.
  */
 export type RuleFunctionDefinition = {
   gives: FactType
@@ -81,13 +84,16 @@ export type Subject = {
   terms?: Record<string, RuleFunctionDefinition>
 }
 
-/** The day of the check, which every rule may name like a fact. */
+/**
+ * Declares `asOf`, the date of the compliance check. Any rule can refer to it as if it were one of the record's own
+ * facts.
+ */
 const asOfFact: Fact = {type: 'date', plan: true, label: {th: 'วันที่ตรวจสอบ', en: 'day of the check'}}
 
 /** Metadata keys that may accompany any subject's facts. Rules cannot refer to them. */
 export const subjectMetadataKeys: readonly string[] = ['id', 'label', 'unitId']
 
-/** The declaration of a fact by its name, `asOf` included. */
+/** Looks up a fact's declaration by name. Also finds the built-in fact `asOf`, the date of the check. */
 export const findFactDeclaration = (subject: Subject, name: string): Fact | undefined =>
   name === 'asOf' ? asOfFact : Object.hasOwn(subject.facts, name) ? subject.facts[name] : undefined
 

@@ -47,12 +47,12 @@ export const isReadAccessEvent = (type: string): boolean =>
 
 /** Event types, besides read access, that are still allowed while the system clock is suspected to be wrong. */
 const clockIndependentTypes = [
-  // Read-access events that `isReadAccessEvent` does not match. `traffic.begun` is included because the first export of
-  // the traffic log records it.
+  // Further events that only read data, but whose names `isReadAccessEvent` does not recognise. `traffic.begun` must be
+  // allowed because exporting the traffic log for the first time records that event.
   /-(downloaded|exported)$|\.(sealed-file-read|complainant-opened|traffic\.begun)$/,
   // Signing in and regaining access to an account.
   /^identity\.(sign-in\.|factor\.|account\.(link-|password-|session-|signed-out-|language-|sign-on-))/,
-  // Revoking someone's access.
+  // Events that revoke access: closing an account, revoking a role, or ending an API token.
   /^identity\.(account\.closed|role-grant\.revoked)|^api\.token\.(revoked|ended)/,
   /^(backup|health)\./,
 ]

@@ -99,7 +99,10 @@ export function addDraftReportSteps(scenario: EngagementScenario): void {
   }
 }
 
-/** The contact prepares the answer and the head confirms it. Without a contact, the head does both in one step. */
+/**
+ * Adds the demo steps in which the audited agency responds to a finding. The agency's contact person drafts the
+ * response, and its head confirms it. If there is no contact person, the head does both at once.
+ */
 function addResponseSteps(scenario: EngagementScenario, at: number): void {
   const {story, ids, put, desk, reaches} = scenario
   const finding = story.findings[at]

@@ -12,7 +12,7 @@ export type DemoProcedure = {
    * `DemoEngagement.passed`).
    */
   whenPassed?: {result: string; conclusion: string}
-  /** A random sample: how many out of how many. */
+  /** Set if this procedure tests a random sample: `size` items are drawn from a total of `count`. */
   drawn?: readonly [size: number, count: number]
 }
 

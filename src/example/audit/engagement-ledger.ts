@@ -112,8 +112,8 @@ const queries: AnalysisQuery[] = [
 ]
 
 /**
- * Adds the step that runs the ledger tests on the purchase orders. The split purchase is added to the first working
- * paper before that paper is signed.
+ * Adds the scenario step in which the auditor analyses the example's purchase orders. One test finds a purchase that
+ * was split into smaller orders. Its result is attached to the first working paper before that paper is signed.
  */
 export function addLedgerTestStep(scenario: EngagementScenario): void {
   scenario.put(3, 'auditor', async (tx) => {

@@ -1,5 +1,5 @@
-// The risk and control matrix of an example engagement: starter entries from the library, tested by the procedures of
-// its work programme.
+// Seeds the risk and control matrix of a demo audit. Each row is copied from the built-in library, and is tested by one
+// procedure of the audit's work programme.
 import type {Tx} from '#core'
 import {selectEngagementFindings} from '#modules/audit/fieldwork/engagement/engagement-file.store.ts'
 import {loadBuiltInRiskControls} from '#modules/audit/fieldwork/matrix/library/library.ts'
@@ -78,8 +78,8 @@ export async function seedControlMatrix(tx: Tx, {story, ids}: EngagementScenario
 }
 
 /**
- * Confirms the result 'failed' for controls whose finding was withdrawn, because another finding on the same control
- * remains.
+ * A control must be reassessed when a finding about it is withdrawn. In the example another finding about the same
+ * control remains, so the result 'failed' is recorded again.
  */
 export async function reassessControls(tx: Tx, {ids}: EngagementScenario): Promise<void> {
   const findings = await selectEngagementFindings(tx.db, ids.engagement)

@@ -1,4 +1,4 @@
-// Writes a working paper of the example and takes it to its present stage.
+// Seeds one example working paper, and signs and reviews it as far as the scenario specifies.
 
 import type {Tx} from '#core'
 import {

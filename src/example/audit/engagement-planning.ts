@@ -33,8 +33,8 @@ function addSchedulingSteps({story, ids, officials, put, later}: EngagementScena
   for (const {who, from, to, days, inYear} of story.slots ?? [])
     put(-24, 'chief-auditor', (tx) => {
       const start = fiscalYearStart(story.year)
-      // An auditor's scheduled dates are offsets from the start of the fiscal year. They are moved later if they would
-      // otherwise begin before the fieldwork.
+      // With `inYear`, `from` and `to` count days from the start of the fiscal year. If that would schedule the auditor
+      // before the fieldwork begins, both dates are shifted later.
       const origin = start > later(-from) ? start : later(-from)
       const on = (day: number) => (inYear ? addDays(origin, day) : later(day))
       return scheduleAuditor(tx, {

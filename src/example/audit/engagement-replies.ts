@@ -1,4 +1,5 @@
-// What the auditors of an example engagement do about answers: they reply, amend and withdraw.
+// Seeding steps in which the example's auditors react to an agency's response: they reply, amend the finding or
+// withdraw it.
 
 import type {Tx} from '#core'
 import {attachAgencyFilesAsEvidence} from '#modules/audit/fieldwork/paper/evidence.actions.ts'

@@ -63,8 +63,9 @@ type DemoSlot = {
 }
 
 /**
- * One engagement from its opening to its present state. `begins`: the first day of fieldwork, in days from the start of
- * its fiscal year or, with `of: 'today'`, from today.
+ * The scenario for one example audit engagement, from its opening to its current state. `begins` is the first day of
+ * fieldwork, as an offset in days. `of` says whether that offset counts from the start of the fiscal year or from
+ * today.
  */
 export type DemoEngagement = {
   year: number

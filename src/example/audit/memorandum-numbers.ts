@@ -12,7 +12,9 @@ const matters = [
   'quality-assessment',
 ]
 
-/** The numbers begin above those of the audit unit’s other letters. */
+/**
+ * The first document number for demo memoranda. It is higher than the numbers of the audit unit's other demo letters.
+ */
 const firstNumber = 5001
 
 /** Numbers the last edition of each archived memorandum, and dates it on the day of its proposal. */

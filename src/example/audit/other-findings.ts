@@ -1,4 +1,5 @@
-// Findings of other bodies in the example province, and the unit's library of procedures.
+// Seeds the demo with findings by external auditors, such as the State Audit Office, and with the audit unit's library
+// of audit procedures.
 import type {Deps} from '#core'
 import {listOpenAuditUnits} from '#modules/audit'
 import {listAuditableAgencies} from '#modules/audit/agencies.ts'

@@ -83,7 +83,7 @@ async function seedRiskAssessment(deps: Deps, year: number, day: Day): Promise<v
   })
 }
 
-/** The scanned slip of the example decision: a PDF of one page. */
+/** A one-page PDF that the demo uses as the scan of a signed approval slip. */
 export const signedApprovalSlipPdf = Buffer.from(
   `%PDF-1.4
 1 0 obj<</Type/Catalog/Pages 2 0 R>>endobj

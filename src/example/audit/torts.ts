@@ -1,4 +1,4 @@
-// What the example's findings lead to: cases of tort liability, and a referral.
+// Seeds the demo records that follow from audit findings: tort liability cases and one referral.
 import type {Deps} from '#core'
 import {engagements} from '#modules/audit/fieldwork/engagement/engagement.store.ts'
 import {findings} from '#modules/audit/follow-up/finding/finding.store.ts'
@@ -60,7 +60,7 @@ export async function seedTortCases(deps: Deps, today: Day): Promise<void> {
   })
 }
 
-/** Adds a referral to an outside expert to each engagement that is in fieldwork. */
+/** For each demo audit that is in fieldwork, records the governor's approval to use an outside expert. */
 export async function seedExpertReferral(deps: Deps): Promise<void> {
   await createBackdatedRunner(deps, deps.clock.today())('chief-auditor', async (tx) => {
     for (const {id} of await engagements.all(tx.db, tx.ability).where('state', '=', 'fieldwork').execute())

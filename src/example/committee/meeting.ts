@@ -42,7 +42,7 @@ const pages: PdfParagraph[][] = [
   ],
 ]
 
-/** An enclosure of the coming meeting, so that its pack has something to show. */
+/** Builds a sample PDF attachment for the demo's upcoming meeting, so that the meeting's document pack has content. */
 async function frameworkPaper(): Promise<Upload> {
   const sections = pages.map((blocks, at) => ({id: String(at), content: {blocks}}))
   const book = {title: text.enclosure.title, pageWord: '', sections, attachments: []}
@@ -89,7 +89,10 @@ const item = ({part, kind, title, background, proposal, secrecy, parties}: Matte
   parties: parties ?? null,
 })
 
-/** Acts as if on another day, so that past meetings are written by the same actions as today's. */
+/**
+ * Runs `act` in a transaction with the clock set to the given day and time. Past example meetings can thus be created
+ * with the ordinary actions.
+ */
 async function onDay<T>(
   {deps, caller}: MeetingContext,
   day: Day,

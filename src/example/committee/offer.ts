@@ -29,7 +29,10 @@ export async function seedProposedAgendaItems(deps: Deps): Promise<void> {
   )
 }
 
-/** Loads the latest confidential proposed item, with the context for acting as its committee's secretary. */
+/**
+ * Loads the newest confidential proposal for a committee's agenda. Also returns the context for acting as that
+ * committee's secretary.
+ */
 async function secretMatter(deps: Deps) {
   const caller = await loadDemoCallerByUsername(deps, 'secretary')
   const waiting = deps.db.selectFrom('agendaOffer').selectAll().where('subject', '<>', subject).orderBy('id', 'desc')

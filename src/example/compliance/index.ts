@@ -1,4 +1,4 @@
-// The results of the rules in the example province.
+// Seeds the demo province's compliance results, with their history and follow-up.
 import type {Deps} from '#core'
 import type {RuleFile} from '#core/rules'
 import {requireCatalogueRule} from '#core/rules/engine'

@@ -50,8 +50,8 @@ export async function advanceDemoMatters(deps: Deps, head: Caller, examples: rea
     applyDemoMatterSteps(deps, head, matter.id, day, steps)
   const seen = examples.filter((each) => ageOf(each) > 1)
   const accusation = seen.findLast(({story}) => story.topic === 'การใช้อำนาจของเจ้าหน้าที่รัฐ')
-  // Only recent disputes are used, because their meetings are recorded today and the time limit for mediation would
-  // otherwise have passed.
+  // Pick only recent consumer disputes for the demo's mediations. Their meetings are recorded today, which for an older
+  // dispute would be after the time limit.
   const disputes = seen.filter((each) => each.story.nature === 'consumer' && ageOf(each) < 85).slice(-6)
   const links = new Map<DemoMatter, LinkStory>()
   const ours: DemoMatter[] = []

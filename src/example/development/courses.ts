@@ -98,7 +98,7 @@ export async function seedCoursesAndDevelopmentPlans(deps: Deps): Promise<void> 
     const day = addDays(fiscalYearStart(year), 45)
     const plan = await by(official, day, (tx) => createIndividualPlan(tx, year))
     if (at === 1) continue
-    // most superiors of the example have no account
+    // Build an actor for the official's superior by hand, because most superiors in the example data have no account.
     const superior = plan.superiorId
       ? {...official, accountId: null, grants: [], officialId: plan.superiorId, name: plan.superiorName}
       : await loadActorByUsername(deps, 'governor')

@@ -1,4 +1,5 @@
-// PMQA in the example province: last year's is scored from a confirmed list and closed. This year's is copied and has no score yet.
+// Seeds the example province's PMQA (public management quality) self-assessments. Last year's assessment is scored from
+// a confirmed checklist and closed. This year's is a copy that has no score yet.
 
 import type {Deps, Tx} from '#core'
 import {dutySubject} from '#modules/duties'
@@ -22,7 +23,10 @@ import {capDateAtToday} from '../acting.ts'
 import {pmqaText as text} from './texts/index.ts'
 import {createDatedAccountActionRunner} from './years.ts'
 
-/** Answers the first `maxTaskItems` items. `met` returns the number of check points met for the item at an index. */
+/**
+ * Fills in demo answers for the first `maxItems` items of the PMQA self-assessment. `met(index)` says how many of that
+ * item's criteria to mark as met.
+ */
 async function answerItems(tx: Tx, deps: Deps, id: string, maxItems: number, met: (at: number) => number) {
   for (const [at, {item, checks, answer}] of (await loadPmqaYearById(tx.db, id)).asked.slice(0, maxItems).entries()) {
     const link = {

@@ -1,4 +1,5 @@
-// Two years of one duty in the example province: the last one finished and closed, this one under way.
+// Seeds two fiscal years of an annual duty in the example province. Last year's checklist is finished and closed, and
+// this year's is in progress.
 
 import {type Deps, type Tx, transact} from '#core'
 import {type DutyKind, dutyById, listDutyItems} from '#modules/duties'
@@ -11,7 +12,10 @@ import {findUnitByName} from '#modules/personnel'
 import {addDays, addMonths, type Day, fiscalYearOf, fiscalYearStart} from '#thai'
 import {capDateAtToday, depsOnDate, hasDateArrived, loadDemoCallerByUsername} from '../acting.ts'
 
-/** Acts as an account of the example on a day. */
+/**
+ * Returns a function that runs an action in a transaction as the demo user `account`, with the clock set to a given
+ * date.
+ */
 export const createDatedAccountActionRunner =
   (all: Deps, account: string) =>
   async <T>(day: Day, act: (tx: Tx, deps: Deps) => Promise<T>): Promise<T> => {
@@ -63,7 +67,8 @@ export async function seedDutyYears(
   await fill?.(await dutyById(all.db, now))
   const done = await listDutyItems(all.db, last)
   const begun = await listDutyItems(all.db, now)
-  // last year's reports are written until the end of December
+  // Close the previous fiscal year only from January, because its reports are still being written until the end of
+  // December.
   const closes = hasDateArrived(all, addMonths(fiscalYearStart(year), 3))
   const due = [
     ...done.filter(({dueOn}) => closes || dueOn < today).map((item) => ({item, of: year - 1})),

@@ -1,4 +1,4 @@
-// Dockets of the example in which nobody is charged.
+// Example complaints that do not lead to disciplinary charges.
 import {
   approvedDocketStep,
   complaintAcceptedStep,

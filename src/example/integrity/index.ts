@@ -1,4 +1,4 @@
-// The twelve dockets of the example province, written day by day.
+// Creates the demo province's twelve dockets (disciplinary case files) by performing their steps in date order.
 
 import {consoleActor, type Deps, transact} from '#core'
 import {fixedInstantClock} from '#lib'

@@ -1,4 +1,4 @@
-// Minor cases of the example, without a committee.
+// Demo data: disciplinary cases about minor offences, which are decided without an inquiry committee.
 import {
   approvedDocketStep,
   complaintAcceptedStep,

@@ -1,4 +1,4 @@
-// Serious cases of the example.
+// Example disciplinary cases about serious offences.
 import {Refusal} from '#lib'
 import {oldestMeetingDaysAgo} from '../committee/meeting.ts'
 import {seedConfidentialItemResolution} from '../committee/offer.ts'

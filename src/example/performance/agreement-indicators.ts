@@ -1,5 +1,5 @@
-// The indicators of the example's performance agreements, with their targets and results. Values are plain decimals,
-// not stored units.
+// The indicators of the example's performance agreements, with their targets and results. Values are written as
+// ordinary decimals, not as the scaled integers that the database stores.
 import type {IndicatorDirection} from '#modules/performance/tables.ts'
 import {agreementsText as text} from './texts/index.ts'
 
@@ -18,7 +18,10 @@ export type DemoIndicator = {
   /** This year's result after 3 months. */
   now: ReportedValue
   note?: string
-  /** Why the province's result differs from that of the agency to which the indicator is cascaded. */
+  /**
+   * Explains why the province reports a different result from the agency that has the same indicator in its own
+   * agreement.
+   */
   ownSource?: string
   /** The result accumulates over the year, so the targets are prorated by month. */
   prorated?: true
@@ -126,8 +129,8 @@ type DemoAgency = {
   account: string
   unit: string
   /**
-   * The provincial indicators that are cascaded to this agency, each with its weight in the agency's agreement and its
-   * own results. `outOf` is the denominator of a percentage.
+   * The province's indicators that are passed down to this agency. Each has its weight in the agency's agreement, and
+   * the agency's own results (`last` and `now`). If the result is a percentage, `outOf` is its denominator.
    */
   carries: {name: string; weight: number; last: ReportedValue[]; now: ReportedValue; outOf?: number}[]
   own: DemoIndicator[]

@@ -1,4 +1,5 @@
-// What people do with the agreements of the example province, through the same actions as the pages use.
+// Helpers that take the demo's performance agreements through their workflow, such as submitting and signing. They call
+// the same actions as the web pages.
 
 import type {Deps, Tx} from '#core'
 import {agreements} from '#modules/performance/agreement/agreement.store.ts'

@@ -82,7 +82,10 @@ export async function seedSelfAppraisals(deps: Deps, round: AppraisalRoundTable)
   }
 }
 
-/** Levels in hundredths, spread as in a real office: most are good, a few outstanding, hardly any low. */
+/**
+ * Demo appraisal scores, where 420 means 4.20 out of 5. They are spread as in a real office: most are good, a few
+ * outstanding and hardly any low.
+ */
 const levels = [420, 450, 385, 470, 410, 435, 360, 455, 425, 480, 395, 440, 405, 460, 330, 415, 445, 430, 375, 290]
 
 export async function seedAppraisalScores(deps: Deps, round: AppraisalRoundTable): Promise<void> {

@@ -1,4 +1,4 @@
-// Reads what still has to be done in a round of the example province.
+// Queries that find the unfinished work in an appraisal round of the example province.
 import type {Reader} from '#core'
 import {fullName} from '#thai'
 
@@ -62,8 +62,9 @@ export async function mapItemIdsByAppraisalSegment(db: Reader, roundId: string):
 const states = {reviewer: 'scored', upper: 'forwarded', official: 'told'} as const
 
 /**
- * Lists the appraisal forms that await a reviewer, an upper reviewer or the official, with that person. A form with no
- * such person awaits the governor.
+ * Lists the appraisal forms waiting for the person named by `place`: the reviewer, the higher reviewer or the appraised
+ * official. Each row includes that person's ID and name. If no such person is assigned, the form is waiting for the
+ * governor.
  */
 export async function listAppraisalsAwaitingRole(
   db: Reader,

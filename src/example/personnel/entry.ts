@@ -1,4 +1,4 @@
-// The entries in the files of the example province.
+// Seeds the entries, such as royal decorations, in the personnel files of the example province's officials.
 import {type Caller, type Deps, transact} from '#core'
 import {type NewEntry, recordEntries} from '#modules/personnel/entry/entry-batch.actions.ts'
 import {type EntryKind, findEntryKind} from '#modules/personnel/entry/entry-kind.ts'
@@ -80,7 +80,9 @@ function buildEntries(person: Person, at: number, today: Day): NewEntry[] {
   return entries
 }
 
-/** Writes all entries at once, as the first workbook from HR would. */
+/**
+ * Creates the entries in the demo officials' personnel files in one transaction, as HR's initial workbook import would.
+ */
 export async function seedPersonnelFileEntries(deps: Deps, caller: Caller): Promise<void> {
   const today = deps.clock.today()
   const people = sortByThaiName(await selectCorrectableOfficials(deps.db, caller.ability)).filter(

@@ -1,5 +1,5 @@
-// What HR has added to the files of the example province since the import of the workbook. Some of it breaks the law,
-// so that there are results to show.
+// Seeds the edits that HR made to the demo's personnel files after the initial workbook import. Some deliberately break
+// the law, so that the compliance pages have breaches to show.
 
 import {type Caller, type Deps, transact} from '#core'
 import {findOfficialByNationalId} from '#modules/personnel'
@@ -73,8 +73,8 @@ export async function demo(deps: Deps): Promise<void> {
     const found = await findOfficialByNationalId(deps.db, deps.keys, nationalId)
     const row = found ? await findVisibleOfficial(deps.db, caller.ability, found.id) : undefined
     if (!row) throw new Error('the example workbook is not the one these entries are for')
-    // With an early demo date, the date of first appointment is moved back too, because probation cannot begin before
-    // it.
+    // If the demo runs on an early date, the seeded probation could start before the official entered the service. That
+    // is not allowed, so move `enteredOn` back to match.
     const {onProbationSince: since} = fields as {onProbationSince?: string}
     const begun = since && since < row.enteredOn ? {enteredOn: since} : {}
     const body = {

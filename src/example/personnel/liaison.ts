@@ -1,5 +1,6 @@
-// Seeds the liaison records: older orders are entered in DPIS, one DPIS export has been compared, and one OCSC letter
-// awaits an answer.
+// Seeds example records of the work with the Office of the Civil Service Commission (OCSC) and its personnel system,
+// DPIS. Older orders are marked as entered in DPIS, one DPIS export has been compared, and one OCSC letter awaits an
+// answer.
 
 import {type Caller, type Deps, transact} from '#core'
 import {newId} from '#lib'

@@ -20,7 +20,10 @@ export type OrderSeedContext = {
   caller: Caller
   province: {id: string; name: string}
   today: Day
-  /** The next official without an account who stays in service for years. Each is used only once. */
+  /**
+   * Picks an official for an example order, never the same one twice. The official has no user account and is more than
+   * two years from retirement. `wanted` narrows the choice further.
+   */
   next(wanted?: (row: OfficialRow) => boolean): OfficialRow
 }
 
@@ -113,7 +116,10 @@ export const seedRecordedOrder = (
     for (const line of lines) await addOrderLine(tx, id, line)
   })
 
-/** Like `seedRecordedOrder`, for an order whose lines need more than a `NewOrderLine`: the callback `add` adds them. */
+/**
+ * Seeds a demo personnel order like `seedRecordedOrder`, but lets the `add` callback insert the order's entries. Use it
+ * when the entries need data that `NewOrderLine` cannot hold.
+ */
 export const seedOrderWithCustomLines = (
   {deps, caller, province, today}: OrderSeedContext,
   order: RecordedOrder,

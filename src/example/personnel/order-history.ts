@@ -1,5 +1,5 @@
-// Ten years of pay rounds and earlier posts for everybody in the example province, as if HR had copied them from the
-// old files.
+// Seeds ten years of salary increases and earlier positions for every official in the example province, as if HR had
+// copied them from the old files.
 
 import {type Caller, type Deps, insertMany, type Tx, transact} from '#core'
 import {newId} from '#lib'
@@ -29,12 +29,15 @@ export function listPastRoundDates(today: Day): Day[] {
  */
 export const lastFinishedSalaryRoundDate = (today: Day): Day => listPastRoundDates(addDays(today, -40)).at(-1) ?? today
 
-/** The salary before this many rounds, in satang: each round raised it by about three per cent. Rounded to ten baht. */
+/**
+ * Estimates what a salary was `passed` salary rounds ago, assuming a 3% increase in each round. The result is in
+ * satang, rounded to ten baht.
+ */
 const payBefore = (salary: number, passed: number): number => Math.round(salary / 1.03 ** passed / 1000) * 1000
 
 /**
- * Seeds one salary order for each past round, covering everyone then in service. The last round arrives at the salary
- * in the workbook.
+ * Seeds one salary order for each past salary round, covering everyone in service at the time. Salaries rise with each
+ * round, until they reach the amounts in the example staff workbook.
  */
 export async function seedSalaryAndPositionHistory(deps: Deps, caller: Caller): Promise<void> {
   const today = deps.clock.today()
@@ -73,7 +76,10 @@ export async function seedSalaryAndPositionHistory(deps: Deps, caller: Caller): 
   })
 }
 
-/** Sets each official's undated salary row to the salary from before the first round. */
+/**
+ * Sets the first row of each official's salary history (the row without a start date) to what they earned before the
+ * example's salary increases.
+ */
 async function setInitialSalaries(tx: Tx, officials: readonly OfficialRow[], days: readonly Day[]): Promise<void> {
   for (const {id, salary, enteredOn} of officials) {
     const passed = days.filter((day) => day > enteredOn).length

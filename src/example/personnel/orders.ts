@@ -149,7 +149,8 @@ async function seedPendingOrders(context: OrderSeedContext): Promise<void> {
     for (const line of [move(), move()]) await addOrderLine(tx, proposed, line)
     await proposeOrder(tx, deps, proposed, {route: 'governor', note: null})
   })
-  // promoting without a delegation from the department breaks a rule, so the page has something to warn of
+  // Draft a promotion that cites no delegation from the department. This deliberately breaks a compliance rule, so that
+  // the demo has a warning to show.
   await transact(deps, caller, async (tx) => {
     const input = buildDemoOrderHeader('promote', addDays(today, 40), {
       cites: reassignmentLegalBasis,

@@ -1,4 +1,5 @@
-// Requests of officials in the example province: one certificate is issued, another one and a correction are waiting.
+// Seeds the requests that officials make to HR in the example: one issued certificate, one pending certificate and one
+// pending correction of a personnel file.
 
 import {type Deps, transact, translator} from '#core'
 import {answerCertificateRequest, requestCertificate} from '#modules/personnel/certificate/certificate.actions.ts'

@@ -43,7 +43,7 @@ type Holder = Awaited<ReturnType<typeof holders>>[number]
 function buildPosition(holder: Holder, at: number): {post: NewImportedPosition} {
   const {personnelType, positionType, positionLevel, ministry, unitId, parentId} = holder
   const isCivil = personnelType === 'ข้าราชการ'
-  // some people work in a group while their post belongs to the office above it
+  // Give a few officials a position that is registered to the parent office, although they work in one of its groups.
   const lent = at % 60 === 7 && holder.unitKind === 'group' && parentId !== null
   const post: NewImportedPosition = {
     kind: personnelType as PersonnelType,
@@ -76,7 +76,8 @@ export async function seedDemoPositions(deps: Deps, caller: Caller): Promise<voi
   const posts = [...known.values()]
   const models = posts.filter(({post}, at) => at % positionsPerVacancy === 0 && post.kind === 'ข้าราชการ')
   const movers = people.filter(isMovable).slice(-reassignmentCount).reverse()
-  // The vacant positions for the reassigned officials copy those officials' titles and units.
+  // Each official who will be reassigned needs a vacant position to move to. Give it the same title and unit as their
+  // current position.
   models.splice(3, reassignmentCount, ...movers.map((mover) => buildPosition(mover, 0)))
   const made = addMonths(deps.clock.today(), -14)
   const vacant = models.map(({post}, at) => ({

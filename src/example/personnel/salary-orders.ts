@@ -16,7 +16,8 @@ import {governorName} from '../people.ts'
 /** Declares every agency's leave records complete for the half-year before `day`. */
 export async function declareAllLeaveRecordsComplete(deps: Deps, day: Day): Promise<void> {
   const {from} = findFiscalHalfYear(addMonths(day, -1))
-  // Two accounts make the declaration, because a declaration does not cover its author's own leave.
+  // Users cannot declare their own leave records complete. Two HR users therefore make the declaration, so that each
+  // covers the other.
   for (const account of ['hr-head', 'hr-officer'])
     await createBackdatedRunner(deps, day)(account, async (tx) => {
       for (const unitId of new Set([...(await loadUnitDirectoryOnDate(tx.db)).values()].map(({officeId}) => officeId)))

@@ -1,5 +1,5 @@
-// The example unit between two external assessments: the last one, a self-assessment for each year since, and the
-// preparation of the next.
+// Seeds the example audit unit's quality records: its last external assessment, a self-assessment for each year since,
+// and the preparation for the next external assessment.
 import type {Deps, Reader, Tx} from '#core'
 import {listOpenAuditUnits} from '#modules/audit'
 import {beginSelfAssessment, concludeAssessment} from '#modules/quality/assessment/assessment.actions.ts'
@@ -39,7 +39,10 @@ const gaps: Record<string, {until: number; gap: string; remedy: string}> = {
   '2500.1': {until: 1, ...text.gaps.followUp},
 }
 
-/** The gap that was found in a practice, this many fiscal years ago. */
+/**
+ * Returns the shortcoming that the demo assessment of `ago` fiscal years ago found in the audit practice `code`, or
+ * null if it found none.
+ */
 const findGap = (code: string, ago: number) => {
   const lacks = gaps[code]
   return lacks && ago > lacks.until ? lacks : null
@@ -49,7 +52,7 @@ const findGap = (code: string, ago: number) => {
 function exampleScore(code: string, at: number, ago: number): string {
   const lacks = findGap(code, ago)
   if (lacks) return ago > lacks.until + 1 ? '2' : '3'
-  // each year, another sixth of the practices reaches the highest score
+  // Make the demo scores improve over time: each year, another sixth of the practices gets the top score of 5.
   return at % 6 >= ago - 1 ? '5' : ago > 3 && at % 4 === 0 ? '3' : '4'
 }
 
@@ -111,7 +114,9 @@ async function recordReport(deps: Deps, on: Day, completedOn: Day): Promise<void
   await seedImprovementPlan(deps, id, {on, ago: 5})
 }
 
-/** Makes one year's self-assessment, from its scores to the governor, and carries out the improvement plan. */
+/**
+ * Seeds one year's quality self-assessment: scores it, submits it to the governor and carries out its improvement plan.
+ */
 async function seedSelfAssessment(deps: Deps, {year, ago, on, completedOn}: SelfAssessmentDates): Promise<void> {
   const id = await createBackdatedRunner(deps, on)('chief-auditor', async (tx) =>
     beginSelfAssessment(tx, await findAuditUnitId(tx), year - ago),
@@ -138,7 +143,10 @@ async function seedSelfAssessment(deps: Deps, {year, ago, on, completedOn}: Self
   await seedImprovementPlan(deps, id, {on, ago})
 }
 
-/** Marks the recommendations that repeat an open one from the external report as duplicates. */
+/**
+ * Marks a recommendation of this assessment as a duplicate if the external assessment already has an open
+ * recommendation on the same practice.
+ */
 async function linkRepeated(tx: Tx, assessmentId: string): Promise<void> {
   const open = await listActiveImprovements(tx.db, await findAuditUnitId(tx))
   for (const {id, practice, version} of await listAssessmentImprovements(tx.db, assessmentId)) {

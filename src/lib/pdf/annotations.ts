@@ -46,7 +46,8 @@ export function syncAppearanceState(annotation: PDFDict, form: PdfEntry): void {
   if (!value || !(looks instanceof PDFDict) || (getPdfEntry(annotation, 'AS') && !hasStaleAppearances(form))) return
   const state = value instanceof PDFName ? value : pdfName(readPdfString(value))
   if (looks.has(state) || state === pdfName('Off')) annotation.set(pdfName('AS'), state)
-  // Otherwise the value belongs to another box of the same group, so this box is off.
+  // The field's value is not one of this button's states. In a group of buttons, that means another one is selected, so
+  // show this one as off.
   else if (isInGroup(annotation)) annotation.set(pdfName('AS'), pdfName('Off'))
 }
 
@@ -156,7 +157,8 @@ function drawMarkup(sheet: PdfKitDocument, annotation: PDFDict): boolean {
   sheet.lineWidth(1).fillColor(colour).strokeColor(colour)
   for (let at = 0; at + 4 <= corners.length; at += 4) {
     const [a, b, c, d] = corners.slice(at, at + 4) as [Point, Point, Point, Point]
-    // Most programs list the corners in Z order from the top, whereas the PDF standard goes round from the bottom.
+    // Detect the order of the four corners. Most PDF software writes top left, top right, bottom left, bottom right (a
+    // Z shape). The PDF standard instead goes anticlockwise from the bottom left.
     const isZ = (b[0] - a[0]) * (d[0] - c[0]) + (b[1] - a[1]) * (d[1] - c[1]) > 0
     const [topLeft, topRight, right, left] = isZ ? ([a, b, d, c] as const) : ([d, c, b, a] as const)
     const height = kind === 'StrikeOut' ? 0.5 : 0.05
@@ -192,7 +194,8 @@ function drawFreeText(sheet: PdfKitDocument, annotation: PDFDict, box: PdfBox): 
   const text = readPdfString(getPdfEntry(annotation, 'Contents'))
   const {colour} = readTextStyle(annotation)
   const fill = colourAt(annotation, 'C')
-  // Some programs use `C` for the text colour instead of the background, so do not fill with the text's own colour.
+  // The annotation's `C` entry is normally its background colour, but some PDF editors store the text colour there.
+  // Skip the background if both colours are equal, or the text would be invisible.
   drawFrame(sheet, annotation, box, colour, fill === colour ? null : fill)
   // Callout arrows and text stored only as rich text are not drawn.
   const isPlain = !getPdfEntry(annotation, 'CL') && (text !== '' || !getPdfEntry(annotation, 'RC'))
@@ -216,7 +219,8 @@ function drawField(sheet: PdfKitDocument, field: PDFDict, form: PdfEntry, box: P
   const state = readPdfString(getPdfEntry(field, 'AS'))
   const value = readPdfString(getInheritedEntry(field, 'V'))
   if (['', 'Off'].includes(isInGroup(field) ? state || value : value || state)) return true
-  // Without an appearance state, a group's value does not show which of its boxes is selected.
+  // The boxes of a group share one value, so only a box's own state (`AS`) says whether it is the selected one. If that
+  // is missing, the box cannot be drawn.
   if (isInGroup(field) && state === '') return false
   // The caption is a ZapfDingbats character, in which '8' is a cross.
   return drawText(sheet, caption === '8' ? '✘' : hasFlag(field, 'radio') ? '●' : '✔', box, centred)

@@ -6,8 +6,8 @@ import type {PageDrawing} from './foreign-page.ts'
 import {writePdfBody} from './write-pdf.ts'
 
 /**
- * One page of a combined PDF. If `repeats` is true, it has no PDFKit page of its own and reuses the previous page's
- * header and footer.
+ * One page of a combined PDF. If `repeats` is true, it reuses the previous page's header and footer, so PDFKit does not
+ * render a separate page for it.
  */
 export type CombinedPdfPage = {
   label: string
@@ -24,9 +24,9 @@ const drawFormOperators = (key: string, scale: number, x: number, y: number) =>
   `q ${scale.toFixed(4)} 0 0 ${scale.toFixed(4)} ${x.toFixed(2)} ${y.toFixed(2)} cm /${key} Do Q`
 
 /**
- * Builds the final pages of a combined PDF. `leaves` describes those pages. `pdf` is PDFKit's intermediate output,
- * which has one page for each entry of `leaves` whose `repeats` is false. It ends with one extra page for each
- * character in `signs`; the page numbers are composed from these characters.
+ * Builds the final pages of a combined PDF, one for each entry of `leaves`. The input `pdf` comes from PDFKit and has
+ * two parts. First comes one page for each entry whose `repeats` is false. Then comes one page for each character in
+ * `signs`, and these are used to draw the page numbers.
  */
 export function assembleCombinedPdfPages(
   pdf: PDFDocument,

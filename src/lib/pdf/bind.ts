@@ -60,7 +60,8 @@ export async function renderCombinedPdf(
     for (const [at, page] of pages.entries()) {
       const drawing = 'drawing' in page ? page.drawing : null
       const isWide = drawing !== null && drawing.width > drawing.height
-      // Laying out a page is slower than reusing one, so an imported page shares the previous page's header and footer.
+      // A page imported from another PDF reuses the previous page's header and footer if both pages have the same
+      // orientation. This is faster than drawing them again.
       const repeats = at > 0 && drawing !== null && leaves.at(-1)?.isWide === isWide
       const numberAt = section.footer === undefined ? null : a4PageSize(isWide)[0] - headerFooterMargin - numberWidth
       leaves.push({label: labels[at] ?? '', numberAt, isWide, repeats, drawing, stamp: section.stamp ?? null})

@@ -4,8 +4,8 @@
 export type PdfTextStyle = 'title' | 'subtitle' | 'heading' | 'label' | 'text' | 'note' | 'entry' | 'subentry'
 
 /**
- * A paragraph of a book. `pageOf` is the ID of a section whose first page number is printed and linked at the right
- * margin. In the style `text`, tab-separated rows are laid out as a table.
+ * A paragraph of a generated PDF. If `pageOf` holds a section's ID, that section's page number is printed as a link at
+ * the right margin, as in a table of contents. In the style `text`, tab-separated rows are laid out as a table.
  */
 export type PdfParagraph = {style: PdfTextStyle; text: string; pageOf?: string}
 
@@ -20,12 +20,13 @@ export type PdfSection = {
    */
   content: SectionContent
   /**
-   * Replacement text that is printed instead of the content, on at most as many pages. An empty list prints nothing.
+   * Text to print in place of the section's `content`. It takes up no more pages than the content would. An empty list
+   * prints nothing.
    */
   instead?: PdfParagraph[]
   /**
-   * The page numbers to print, if they do not simply continue from the previous section. If the replacement text in
-   * `instead` is shorter, blank pages are added so that every number has a page.
+   * The page numbers to print on this section's pages. By default, numbering continues from the previous section. If
+   * the text in `instead` fills fewer pages than there are numbers, blank pages are added.
    */
   labels?: string[]
   /** The text at the top of each page. */
@@ -35,7 +36,10 @@ export type PdfSection = {
   footer?: string
   /** A marking printed in red at the top and bottom of each page. */
   mark?: string
-  /** The name of the stamp printed on the section's pages. The stamp's text differs for each copy. */
+  /**
+   * Names a placeholder for text that is stamped on this section's pages. Each copy of the PDF fills it with its own
+   * text.
+   */
   stamp?: string
 }
 
@@ -53,22 +57,25 @@ export type CombinedPdfDefinition = {
  */
 export type PendingPdfTrailer = {offsets: (number | undefined)[]; length: number; root: number; info: number}
 
-/** A placeholder for a stamp: its name, the page orientation, and the PDF object number reserved for it. */
+/**
+ * Reserves a PDF object for a stamp, which is text on the pages that differs in each copy. `stamp` is the stamp's name,
+ * `isWide` means landscape pages, and `object` is the reserved object number.
+ */
 export type StampPlaceholder = {stamp: string; isWide: boolean; object: number}
 
 /**
- * The part of a combined PDF that all copies share. Each copy is completed by appending its own stamp texts and the PDF
- * trailer, so `body` alone is not a valid PDF.
+ * The part of a combined PDF that is the same in every copy. `body` alone is not a valid PDF. Each copy is completed by
+ * appending the texts stamped on its pages, which fill the placeholders in `blanks`, and then the PDF trailer.
  */
 export type UnstampedPdf = {body: Uint8Array<ArrayBuffer>; end: PendingPdfTrailer; blanks: StampPlaceholder[]}
 
-/** The text of each stamp by its name. */
+/** The texts to stamp on one copy of a PDF, keyed by the name of the placeholder that each fills. */
 export type PdfStampTexts = Record<string, string>
 
 /**
- * The result of examining an uploaded PDF. In `text`, a form feed ends each page. `flat` is set if a browser would fail
- * to show some form fields or comments, and is a copy with those drawn into the pages. `unfaithful` means that the file
- * opens, but its pages would look different once merged into a combined PDF.
+ * The result of checking an uploaded PDF. `text` is its text, with a form feed after each page. If a browser would not
+ * show some form fields or comments, `flat` is a copy with those drawn into the pages. The outcome `unfaithful` means
+ * that the pages would look different when merged into a larger PDF.
  */
 export type PdfExamination =
   | {outcome: 'pages'; pages: number; text: string; flat?: Uint8Array}

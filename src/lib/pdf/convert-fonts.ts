@@ -1,13 +1,14 @@
-// Substitute fonts for document conversion. Thai office fonts are a third smaller than other fonts of the same size, so
-// a normal substitute shifts lines and pages. Sarabun is an enlarged TH Sarabun, so scaled down it can replace the
-// fonts that the server lacks.
+// Provides replacements for the Thai office fonts that the server lacks when it converts documents to PDF. Their
+// letters are a third smaller than usual for the point size, so an ordinary substitute would move line and page breaks.
+// The replacements are scaled-down copies of Sarabun, which is an enlarged version of the office font TH Sarabun.
 import {mkdir, readFile, writeFile} from 'node:fs/promises'
 import {join} from 'node:path'
 import type {Font} from 'fontkit'
 
 /**
- * A substitute font. `name` overwrites 'Sarabun' in the font file, so it must have seven letters. `replaces` lists
- * substrings of font names. `descent`, like all metrics here, is in thousandths of the font size.
+ * A variant of the Sarabun font that stands in for fonts that the server lacks. It is used for any font whose name
+ * contains a string in `replaces`. `name` must have seven letters, because it overwrites 'Sarabun' in the font file.
+ * `descent`, like all metrics here, is in thousandths of the font size.
  */
 type SubstituteFont = {name: string; replaces: string[]; descent: number; hasThaiDigits?: true}
 
@@ -42,7 +43,10 @@ const units = (thousandths: number) => Math.round((thousandths * unitsPerEm) / 1
  */
 const widths = {' \u00a0-': 216, '.,': 162, _: 352, '0123456789': 362, bdpqo: 401, hnu: 390, e: 374, c: 331, m: 601}
 
-/** A `cmap` table of format 12, in which 0 to 9 are drawn as ๐ to ๙. */
+/**
+ * Builds a font's character-to-glyph table (OpenType `cmap`, format 12). It maps the digits 0 to 9 to the glyphs of the
+ * Thai digits ๐ to ๙.
+ */
 function thaiDigitMap(font: Font): Buffer {
   const groups = font.characterSet.map((code) => {
     const drawn = code >= 0x30 && code <= 0x39 ? code - 0x30 + 0xe50 : code

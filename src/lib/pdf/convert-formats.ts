@@ -17,8 +17,8 @@ const thaiLetters: Record<string, string> = {ว: 'd', ด: 'm', ป: 'b', ช: 
 const literal = /("[^"]*"|[\\_*].|\[[^\]]*\])/
 const section = new RegExp(`(?:${literal.source}|[^;])+`, 'g')
 /**
- * Matches a locale given by numeric ID. The digit and calendar codes precede an ID but follow a name: `[$-107041E]`
- * equals `[$-th-TH,107]`.
+ * Matches a locale tag in an Excel number format that uses a hexadecimal locale ID. In `[$-107041E]`, `041E` is Thai
+ * and `107` selects the digits and calendar. With a locale name the order is reversed: `[$-th-TH,107]`.
  */
 const numberedLocale = /\[\$-([\da-f]{3,8})\]/i
 const namedLocale = /\[\$-(?![\da-f]{3,8}\])([\w-]*)(?:,([\da-f]{1,4}))?\]/gi

@@ -27,7 +27,10 @@ const localProviders = Object.entries({
 ${property('ServiceName', `com.sun.star.ucb.${service}`)}${property('URLTemplate', scheme)}${property('Arguments', '')}</node>`,
 )
 
-/** Switches off macros, link updates and network URLs, and makes dates Thai. Linked files are left to `removeLinks`. */
+/**
+ * The LibreOffice settings for PDF conversion. They disable macros, link updates and network URLs, and select the Thai
+ * locale for dates. Links to files are handled separately, by `removeLinks`.
+ */
 export const libreOfficeProfileXml = `<?xml version="1.0" encoding="UTF-8"?>
 <oor:items xmlns:oor="http://openoffice.org/2001/registry">
 ${setting('Office.Common/Security/Scripting', 'DisableMacrosExecution', 'true')}

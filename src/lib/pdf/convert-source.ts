@@ -53,7 +53,10 @@ async function prepareWorkbook(file: Buffer): Promise<Buffer> {
   return zipParts(parts)
 }
 
-/** Fields that LibreOffice would fill with the day, the file's name or the user of the conversion. */
+/**
+ * Word field codes that LibreOffice would refresh when converting to PDF. They would then show the conversion's own
+ * date, file name or user instead of the saved text.
+ */
 const volatileFields = 'DATE|TIME|CREATEDATE|PRINTDATE|SAVEDATE|FILENAME|AUTHOR|USERNAME|LASTSAVEDBY'
 const wordField = new RegExp(`(?<=<w:instrText[^<>]{0,40}>|\\sw:instr=")\\s*(?:${volatileFields})\\b`, 'gi')
 const oldWordField = new RegExp(`\x13 {0,3}(?:${volatileFields}) `)
@@ -62,8 +65,9 @@ const oldWordField = new RegExp(`\x13 {0,3}(?:${volatileFields}) `)
 const ticks: Record<string, string> = {'4F': '✗', 50: '✓', 51: '☒', 52: '☑', 53: '☒', 54: '☒', A3: '☐', '2A': '☐'}
 
 /**
- * Freezes date, file name and author fields at their saved text, and replaces Wingdings 2 ticks. Word fields get an
- * unknown type, which LibreOffice does not update.
+ * Stops LibreOffice from refreshing an Office file's date, file name and author fields during PDF conversion. Word
+ * fields are given an unknown field type, so their saved text stays. Also replaces Wingdings 2 tick marks, which
+ * LibreOffice renders incorrectly.
  */
 const freezeVolatileFields = (xml: string): string =>
   xml

@@ -70,7 +70,8 @@ async function convert(command: string, bytes: Uint8Array, extension: string): P
   const reader = readers[extension]
   const source = reader && (await prepareForConversion(bytes, extension))
   if (!reader || !source) return 'unfaithful'
-  // Links are removed last, so that no other edit can create a link after the check.
+  // Remove the file's external links as the last step before conversion. Otherwise a later edit could add a link that
+  // is never checked.
   const task = {officeFile: source, extension}
   const unlinked = await runInWorker<PdfWorkerTask, never, ExternalLinkRemovalResult>(
     pdfWorkerUrl,

@@ -16,7 +16,7 @@ async function examinePdf(bytes: Uint8Array): Promise<PdfExamination> {
   const trial = PDFContext.create()
   for (const {formIn} of extractPageDrawings(source)) formIn(trial)
   if (!isFaithful) return {outcome: 'unfaithful'}
-  // Extract the text from a copy without hidden layers, because PDF.js would read those too.
+  // PDF.js would also extract text from hidden layers. If the PDF has layers, give it a copy without the hidden ones.
   const shown = hasLayers(source) ? await source.save({useObjectStreams: false, updateFieldAppearances: false}) : bytes
   return {
     outcome: 'pages',

@@ -1,4 +1,5 @@
-// The fonts of a book: Sarabun, and DejaVu Sans for the symbols and scripts that Sarabun lacks.
+// The fonts for generated PDFs. Text is set in Sarabun, with DejaVu Sans for the symbols and scripts that Sarabun
+// lacks.
 import {readFileSync} from 'node:fs'
 import {create, type Font, type GlyphRun} from 'fontkit'
 import {replacePrivateUseCharacters} from '#thai'

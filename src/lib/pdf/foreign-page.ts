@@ -59,7 +59,10 @@ export async function openPdfWithViewerAppearance(
 
 export const openPdf = async (bytes: Uint8Array): Promise<PDFDocument> => (await openPdfWithViewerAppearance(bytes)).pdf
 
-/** Draws an appearance for each annotation that lacks one. Returns, for each, whether it was drawn faithfully. */
+/**
+ * Generates the graphics (the PDF 'appearance stream') for each annotation that has none. Returns one boolean per such
+ * annotation: whether it could be drawn accurately.
+ */
 async function addMissingAppearances(pdf: PDFDocument): Promise<boolean[]> {
   const {context} = pdf
   const form = getPdfEntry(pdf.catalog, 'AcroForm')
@@ -67,7 +70,8 @@ async function addMissingAppearances(pdf: PDFDocument): Promise<boolean[]> {
     const box = readPdfPageBox(page)
     return box ? listVisibleAnnotations(page).map((annotation) => ({annotation, box})) : []
   })
-  // Content that is only marked for redaction is still on the page.
+  // A `Redact` annotation only marks content for removal, and the content is still on the page. Report that such a PDF
+  // cannot be reproduced faithfully.
   if (all.some(({annotation}) => getAnnotationSubtype(annotation) === 'Redact')) return [false]
   for (const {annotation} of all) syncAppearanceState(annotation, form)
   const missing = all.filter(({annotation}) => needsAppearanceStream(annotation, form))
@@ -180,7 +184,7 @@ function listAnnotationPlacements(page: PDFPage): {look: PDFRawStream; place: st
   })
 }
 
-/** The box that a form covers once its own matrix is applied. */
+/** Returns the bounding box of a PDF form XObject (a reusable drawing) after its transformation matrix is applied. */
 function transformedBoundingBox({dict}: PDFRawStream): PdfBox | null {
   const box = readPdfBox(dict.lookup(pdfName('BBox')))
   if (!box) return null

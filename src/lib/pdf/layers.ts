@@ -135,8 +135,8 @@ const showsText = /^(?:Tj|TJ|'|")$/
 const placesText = /^(?:BT|Td|TD|Tm|T\*|'|")$/
 
 /**
- * Rewrites a hidden operation so that it paints nothing. Its colours, clipping and movements are kept, because they
- * affect later content.
+ * Rewrites a PDF drawing operation in a hidden layer so that it paints nothing. Changes of colour, clipping and
+ * position are kept, because they affect the content that follows.
  */
 function suppressPainting(operator: string, text: string): string {
   if (/^(?:[SsF]|[fBb]\*?)$/.test(operator)) return ' n '
@@ -146,8 +146,9 @@ function suppressPainting(operator: string, text: string): string {
 }
 
 /**
- * Removes the painting of the `hidden` layers from a content stream. `movesText` is true if visible text continues
- * where hidden text ended, since that position depends on font metrics and is lost.
+ * Rewrites a PDF content stream so that the `hidden` layers draw nothing. `movesText` is true if this may shift visible
+ * text. That happens when the text starts where hidden text ended, because that position depends on font metrics and is
+ * lost.
  */
 export function removeLayersFromContentStream(
   source: string,

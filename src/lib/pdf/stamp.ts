@@ -1,5 +1,5 @@
-// Writes the final part of one copy of a combined PDF: its stamps, each printed in the page header and as a faint
-// watermark.
+// Completes one copy of a combined PDF by writing its stamps at the end of the file. A stamp is a text that is printed
+// in the page header and as a faint watermark.
 import {PDFContext, PDFRef} from '@cantoo/pdf-lib'
 import {a4PageSize, headerFooterMargin, headerFooterStyles, type PdfStampTexts, type UnstampedPdf} from './book.ts'
 import {extractPageDrawings} from './foreign-page.ts'

@@ -12,7 +12,8 @@ export async function unzipParts(file: Buffer): Promise<Map<string, Buffer>> {
   const parts = new Map<string, Buffer>()
   let inflated = 0
   for await (const entry of zip.eachEntry()) {
-    // The declared size is safe to use, because the zip reader stops at a part that exceeds it.
+    // Limit the total unzipped size. Each entry's declared size can be trusted, because the zip reader stops if the
+    // entry turns out to be larger.
     inflated += entry.uncompressedSize
     if (inflated > maxInflatedBytes || zip.entryCount > maxParts) throw new Error('too large')
     if (!entry.fileName.endsWith('/')) parts.set(entry.fileName, await buffer(await zip.openReadStreamPromise(entry)))

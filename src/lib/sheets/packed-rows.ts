@@ -1,4 +1,5 @@
-// The rows of a large sheet, compressed until they are wanted: half a million take some 20 MB instead of 300.
+// Keeps the rows of a large spreadsheet compressed in memory until they are read. Half a million rows take about 20 MB
+// instead of 300 MB.
 import {constants, zstdCompressSync, zstdDecompressSync} from 'node:zlib'
 import {releaseBuffer} from '#lib'
 import type {MergedRange, PackedRows, Row, Sheet} from './cell.ts'

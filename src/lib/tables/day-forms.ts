@@ -17,7 +17,10 @@ import {cleanCell, isEmptyCell, normaliseForMatching} from './texts.ts'
 export type DayColumn = {column: Column; cells: readonly Cell[]}
 
 type DateContext = {
-  /** A suffix that distinguishes this table's questions from those of the workbook's other tables. */
+  /**
+   * Identifies this table within the workbook. It is used as a suffix on the questions asked about dates, so that each
+   * table gets its own answers.
+   */
   name: string
   from1904: boolean
   today: Day
@@ -132,7 +135,8 @@ function chooseDateOrder(
   if (own !== undefined) return own
   const others = new Set(all.map((each) => inferDateOrder(each.proofs)).filter((order) => order !== undefined))
   if (others.size === 0) return monthFirstElsewhere ? null : 'dayFirst'
-  // US settings write Gregorian years, so a single month-first date with a Buddhist year may be a typing error.
+  // A computer that uses US month-first dates also writes Gregorian years. So if the only month-first date has a
+  // Buddhist year, such as 3/25/2570, it may be a typo. Do not infer the date order from it.
   const [only, second] = all.flatMap((each) => each.proofs.monthFirst)
   if (
     others.has('monthFirst') &&
@@ -159,7 +163,10 @@ function likelierEra(suits: (era: string) => number): string | null {
   return buddhist > christian ? 'buddhist' : 'christian'
 }
 
-/** Returns the share of these rows whose dates are all plausible when `change` is applied to the date format. */
+/**
+ * Tests a guess about a table's date format, given as `change`. Returns the fraction of the sampled rows, from 0 to 1,
+ * whose dates are all plausible when read that way.
+ */
 function plausibleShare(
   rows: readonly number[],
   all: readonly DateColumnState[],

@@ -82,8 +82,8 @@ const pickBestRange = (heads: readonly HeadingRange[]): HeadingRange =>
 const holdsValues = ({cells}: Row): boolean => cells.some((cell) => isDateCell(cell) || hasLongNumber(cell))
 
 /**
- * Counts a row's recognised headings that contain letters. Scores from 1 to 5 can be headings, but do not identify a
- * heading row.
+ * Counts the cells in a row that match a known column heading. Cells without letters are ignored: a score from 1 to 5
+ * can be a heading, but it can just as well be data.
  */
 const countKnownHeadings = ({cells}: Row, reader: HeadingReader): number =>
   cells.filter((cell) => typeof cell === 'string' && reader.knows(cell) && /\p{L}/u.test(cell)).length

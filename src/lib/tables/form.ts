@@ -37,7 +37,10 @@ export type UnknownValueError = CellValueError & {
 
 /** The allowed values of a column, such as offices or position levels. */
 export type ColumnAllowedValues = {
-  /** The name under which the user's answers are saved, for all tables that use this vocabulary. */
+  /**
+   * Identifies this list of allowed values. The user's answers about unrecognised values are saved under this name, and
+   * reused by every import that has the same list.
+   */
   name: string
   all: readonly ImportAnswerChoice[]
   /**
@@ -46,11 +49,14 @@ export type ColumnAllowedValues = {
    */
   read(text: string, within: string | null): string | UnknownValueError
   /**
-   * Finds the vocabulary's values in a title, sheet name or group heading between rows, each written as it would be in
-   * a cell.
+   * Finds this column's allowed values in text outside its cells: a title, a sheet name or a heading between rows. Each
+   * value is returned as it would be written in a cell.
    */
   inLine?(text: string): readonly string[]
-  /** Finds the vocabulary's values in a title or sheet name, for an optional column that the table lacks. */
+  /**
+   * Searches a table's title or sheet name for this column's allowed values. Used when the column is optional and the
+   * table does not have it.
+   */
   inTitle?(text: string): readonly string[]
 }
 
@@ -58,15 +64,16 @@ export type Column<F extends string = string> = {
   field: F
   heading: string
   /**
-   * Alternative headings. If a table has two of them, the user is asked which to use. A pattern is matched against the
-   * group heading plus the heading, without spaces and punctuation.
+   * Other headings that are accepted for this column. If a table has two of them, the user is asked which to use. A
+   * regular expression is tested against the heading prefixed with any group heading above it, with spaces and
+   * punctuation removed.
    */
   also?: readonly (string | RegExp)[]
   /** Headings that are used only if the table has no other match, such as 'amount lent' for 'amount outstanding'. */
   fallback?: readonly (string | RegExp)[]
   /**
-   * A pattern for headings that are not accepted for this column but might hold the same data. If the file has such a
-   * heading in addition to the matched one, the user is asked which column to import.
+   * Matches other headings that might hold this column's data, but are never chosen automatically. If a file has one of
+   * them as well as a recognised heading, the user is asked which column to import.
    */
   rivals?: RegExp
   /**
@@ -84,19 +91,22 @@ export type Column<F extends string = string> = {
   places?: number
   needed?: boolean
   /**
-   * Relaxes `needed`: the file may lack this column, provided that none of its other columns looks as if it could hold
-   * this data.
+   * Allows a required (`needed`) column to be missing from the file. It is still required if one of the file's other
+   * columns looks as if it might hold this data.
    */
   dispensable?: boolean
   /** Marks a column that identifies who or what a row is about. A row without any key value is not a record. */
   key?: boolean
   /** No two rows may have the same national id. */
   unique?: boolean
-  /** An earlier column on which the meaning of this column's values depends. */
+  /**
+   * The parent column, whose value in the same row is needed to interpret this column's value. It must be declared
+   * before this column.
+   */
   within?: F
   /**
-   * Whether the column applies to a row, given the values of its earlier columns. If not, the cell's text is passed on
-   * unparsed.
+   * Whether this column is relevant to a row, judging by the values in the row's preceding columns. If it is not, the
+   * cell is returned as plain text without being parsed.
    */
   applies?(values: Partial<Record<F, string>>): boolean
   /**
@@ -104,15 +114,20 @@ export type Column<F extends string = string> = {
    * records, such as an office name above its staff. For a `needed` column it can also come from the table's title.
    */
   between?: boolean
-  /** Whether a text looks like a value of this column, for cases where `kind` cannot tell. */
+  /**
+   * Tests whether a cell's text looks like a value of this column. Define it when the column's data type (`kind`) is
+   * not enough to recognise its values.
+   */
   holds?(text: string): boolean
   /**
-   * Splits a cell that holds several values. The parts replace this cell and fill other empty cells. `beside` returns
-   * the row's other cells, or undefined for a column that the table lacks.
+   * Splits a cell that holds several values, such as a full name, and returns them by field. They replace this cell's
+   * value, but fill other fields only where those are empty. `beside(field)` reads another cell of the same row, and
+   * returns undefined if the table has no such column.
    */
   split?(text: string, beside: (field: F) => string | undefined): Partial<Record<F, string>> | null
   /**
-   * For a combined column, such as a full name: the fields that it supplies. Without `split`, the module must split it.
+   * The fields that this column combines. For example, a full name column supplies the first name and the surname. If
+   * `split` is not defined, the importing module must split the value itself.
    */
   gives?: readonly F[]
   /**
@@ -129,12 +144,18 @@ export type Column<F extends string = string> = {
  * punctuation.
  */
 export type KnownLayout<F extends string = string> = {
-  /** The name under which answers about this layout's headings are saved, separately from other tables. */
+  /**
+   * The key under which an import remembers how the user mapped this layout's column headings. It keeps those choices
+   * separate from the choices for other tables.
+   */
   name: string
   remark: Message
   /** Patterns that identify the layout. Each must match one of the table's headings. */
   marks: readonly RegExp[]
-  /** Headings that mean something else here than in other tables. */
+  /**
+   * Maps a field to the pattern of its column heading in this layout. Use it for a heading that would mean something
+   * else in other tables.
+   */
   means?: Partial<Record<F, RegExp>>
   /**
    * A pattern for headings that may appear in the heading row without a corresponding cell in the data rows. All later
@@ -169,7 +190,10 @@ export type ImportTableDefinition<F extends string = string> = {
   maxRows?: number
   /** Set if the rows are people. A row with a position but no person is then a vacancy, not an error. */
   people?: boolean
-  /** A person may have several rows, of which only the first has the name. */
+  /**
+   * Set if one person can take several rows of the spreadsheet, with the name only in the first. The following rows
+   * then inherit that name.
+   */
   carriesKeys?: boolean
   /** Set if the rows are ledger entries. Every row with an amount then counts as a record, unless it is a total. */
   entries?: boolean

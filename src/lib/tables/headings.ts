@@ -12,9 +12,15 @@ export type Heading = {
   label: string
   /** The ID of the question about this heading's meaning. */
   id: string
-  /** The declared columns that the heading may mean, most literal first. A lower rank is a closer match. */
+  /**
+   * The import columns that this spreadsheet heading could stand for, with the most exact match first. A lower `rank`
+   * means a closer match.
+   */
   meanings: readonly HeadingMatch[]
-  /** Like `meanings`, but ignoring the user's answers. */
+  /**
+   * The declared columns that the heading may mean. Unlike `meanings`, this ignores any column that the user has chosen
+   * for the heading.
+   */
   plainMeanings: readonly HeadingMatch[]
   /** True if the column lies under the merged heading of the previous column. */
   isCovered: boolean
@@ -22,7 +28,10 @@ export type Heading = {
    * True if the heading says 'month' or 'year', so the column may complete a date that starts in the previous column.
    */
   isOfDay: boolean
-  /** True if the heading's meaning varies between files, so the user's answer is not saved. */
+  /**
+   * True if this column heading means different things in different files. The user's choice of column for it is then
+   * not remembered for later imports.
+   */
   isVague: boolean
   /**
    * Set if the heading names a different year, period or agency from the one being imported. Holds the placeholder
@@ -111,7 +120,8 @@ export function createHeadingReader(
     const aside = /\((?!.*(?:บาท|หลัก|ร้อยละ|ปัจจุบัน|[พค]\.?ศ|[/%\d]))/.test(texts.join(''))
       ? headingWithExtraWordsPenalty
       : 0
-    // `วันที่` (date) beneath a group heading, such as `การส่งใช้`, also ranks below a plain date heading.
+    // A `วันที่` (date) subheading under a group heading, such as `การส่งใช้` (repayment), is a weaker match for a date
+    // column than `วันที่` on its own.
     const asideOf = (key: string) => (key === 'วันที่' && texts.length > 1 ? headingWithExtraWordsPenalty : aside)
     return [...new Set(listHeadingKeys(texts))].filter(Boolean).flatMap((key, worse) =>
       [...(byKey.get(key) ?? []), ...patterns.filter((each) => (each.name as RegExp).test(key))]
@@ -124,7 +134,10 @@ export function createHeadingReader(
   return {
     entries,
 
-    /** Whether a text names a period and nothing else, as the lower row of a heading may. */
+    /**
+     * Whether a text consists only of a period, such as a fiscal year or a quarter. In a two-row table header, the
+     * second row may hold such text.
+     */
     isPeriod: (text: string): boolean =>
       target !== undefined &&
       normaliseForMatching(text) !== '' &&
@@ -163,7 +176,10 @@ export function createHeadingReader(
   }
 }
 
-/** Lists the lookup keys for a heading, most literal first: with its group heading, then without. */
+/**
+ * Lists the normalised texts to try when matching a column heading, most exact first. For a heading that spans several
+ * rows, the full text comes first, followed by versions without the upper rows.
+ */
 function listHeadingKeys(texts: readonly string[]): string[] {
   const whole = texts.join('')
   if (former.test(whole)) return [normaliseForMatching(whole)]
@@ -172,7 +188,8 @@ function listHeadingKeys(texts: readonly string[]): string[] {
   const named = bare.length > 1 && measure.test(bare.at(-1) ?? '') && !isDayOfPaper ? bare.slice(0, -1) : bare
   const shorter = named.map((_, from) => named.slice(from).join(''))
   const unmeasured = named.join('').replace(/\d+หลัก$|บาท$|พศ$/, '')
-  // Under an unrecognised group heading, `วันที่` (date) counts as a heading by itself.
+  // If a multi-row heading ends in `วันที่` (date), also try that word alone. The column then matches even if the
+  // heading above it is not recognised.
   return [
     normaliseForMatching(whole),
     normaliseForMatching(unnumbered(whole)),

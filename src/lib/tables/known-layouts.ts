@@ -11,7 +11,10 @@ function findKnownLayout({headings}: DetectedTable, {layouts = []}: ImportTableD
   return layouts.find(({marks}) => marks.every((mark) => keys.some((key) => mark.test(key))))
 }
 
-/** Whether the first table of a workbook has one of the form's layouts. */
+/**
+ * Whether the headings of a workbook's first table match one of the known file layouts that the import definition
+ * lists.
+ */
 export function hasKnownLayout<F extends string>(
   sheets: readonly Sheet[],
   declared: ImportTableDefinition<F>,

@@ -17,14 +17,23 @@ export type TableRowLayout = {
   needed: readonly number[]
   /** The key columns that hold digits, such as a national ID or code. */
   numbers: readonly number[]
-  /** Columns that describe a record, and in which a group heading would not start. */
+  /**
+   * The indexes of the columns that hold a record's details. A heading row between the records is not expected to start
+   * in one of these columns.
+   */
   details: readonly number[]
   people: boolean
   /** The money columns, if the rows are ledger entries. */
   money: readonly number[]
-  /** The money columns that hold only an amount, and are not combined with other values. */
+  /**
+   * The indexes of the money columns whose cells contain only an amount. A column that mixes an amount with other
+   * values in one cell is excluded.
+   */
   sums: readonly number[]
-  /** For a single-column import: the usual number of filled cells per row. Otherwise null. */
+  /**
+   * How many filled cells a typical row of the sheet has. It is set only for imports that read a single column, and is
+   * null for all others.
+   */
   listWidth: number | null
   /**
    * True if a required value, such as the office, has no column and must be taken from the title or from heading rows
@@ -32,15 +41,18 @@ export type TableRowLayout = {
    */
   needsLines: boolean
   /**
-   * Whether one of a row's first cells is exactly the name of an office, or another required value that a group heading
-   * can supply.
+   * Whether the row starts like a heading for the rows below it. That is the case if one of its first cells is exactly
+   * an office's name, or another required value that such a heading can supply.
    */
   namesOffice(row: Row): boolean
   /** Free-text columns, whose text may continue in the next row. */
   flowing: readonly number[]
   /** All columns that are imported. */
   read: readonly number[]
-  /** Whether a text alone in its row is plainly no record: it is merged across the table, or names an office. */
+  /**
+   * Whether a row that holds only this text is clearly not a data row. That is so if its cell is merged across the
+   * table, or if the text is the name of an office.
+   */
   standsApart(row: Row, text: string): boolean
 }
 
@@ -62,7 +74,8 @@ export function isColumnNumberRow(row: Row, head: Row | undefined): boolean {
   const isPlace = (cell: Cell, at: number) =>
     /^[([-]? ?(\d+) ?[)\].]?(?: ?=.*)?$/.exec(arabicDigits(cleanCell(cell)))?.[1] === String(at + 1)
   if (cells.length < 2 || !cells.every(isPlace)) return false
-  // Numbers under a single heading are not column numbers, but subheadings such as the scores 1 to 5.
+  // A row reading 1, 2, 3 counts as column numbering only if the numbers lie under at least two headings. Under a
+  // single heading they are subheadings, such as the scores 1 to 5.
   return !head || row.cells.filter((cell, at) => !isEmptyCell(cell) && !isEmptyCell(head.cells[at])).length > 1
 }
 

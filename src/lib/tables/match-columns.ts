@@ -34,7 +34,10 @@ export type MatchedColumn = Heading & {
   column: Column | null
   /** Set if the column was recognised by its values rather than its heading. */
   byValues?: true
-  /** The declared columns that this column might be, among which the user must choose. */
+  /**
+   * If it is unclear what this spreadsheet column holds, the import columns that it might match. The user must choose
+   * among them.
+   */
   doubts: Column[]
   /**
    * Set if this sheet column and another both appear to hold the same data. The value is the import column that they
@@ -47,7 +50,7 @@ export type ColumnMatchResult = {
   matched: MatchedColumn[]
   /** The fields that the table supplies, either in their own column or as part of a combined one. */
   given: Set<string>
-  /** The second of two columns with the same declared heading. */
+  /** The duplicate columns: if two columns of the file have the same expected heading, the second is listed here. */
   doubled: MatchedColumn[]
 }
 
@@ -116,7 +119,10 @@ function matchingShare({sample}: MatchedColumn, column: Column): number | null {
 const holdsDays = ({sample}: MatchedColumn): boolean =>
   sample.some((cell) => isDateCell(cell) || readThaiDate(formatCellAsText(cell), {era: 'buddhist'}).ok)
 
-/** Whether a sheet column's values could belong to a declared column that the table lacks. */
+/**
+ * Whether the sample values in the uploaded column `each` look suitable for `column`, an expected column that has not
+ * been found yet. For example, only a column of dates can match a date column.
+ */
 export function couldMatchColumn(each: MatchedColumn, column: Column): boolean {
   if (each.sample.length === 0) return false
   if (column.kind === 'day' || holdsDays(each)) return column.kind === 'day' && holdsDays(each)
@@ -126,8 +132,9 @@ export function couldMatchColumn(each: MatchedColumn, column: Column): boolean {
 }
 
 /**
- * Matches columns by their headings, and returns those with a duplicate heading. Values are considered too, because an
- * alternative heading can mislead: `สถานภาพ` (status) may head marital status.
+ * Matches spreadsheet columns to the expected columns by heading, and returns those whose heading is a duplicate. Cell
+ * values are checked too, because a heading can mislead. For example, a column headed `สถานภาพ` (status) may hold
+ * marital status.
  */
 function matchByHeadings(free: readonly MatchedColumn[]): MatchedColumn[] {
   const claims = free.flatMap((each) => {
@@ -168,9 +175,9 @@ function matchByHeadings(free: readonly MatchedColumn[]): MatchedColumn[] {
 }
 
 /**
- * Returns the threshold for treating another heading as an equally plausible match for a column; a heading whose rank
- * is below it is such a candidate. An exact match with the expected heading normally rules out the others. Money
- * columns are the exception, because nobody would notice amounts taken from the wrong column.
+ * Headings are ranked by how well they match a column, and `lowest` is the best rank found. Any other heading with a
+ * rank below the returned limit counts as an equally plausible match. An exact match normally rules out all others. It
+ * does not for money columns, because no one would notice amounts taken from the wrong column.
  */
 function rivalsBelow(lowest: number, {kind}: Column): number {
   if (lowest === userChosenHeadingMatchPenalty || (lowest < alternativeHeadingMatchPenalty && kind !== 'money'))

@@ -16,7 +16,7 @@ export type SelectedTable = DetectedTable &
   ReturnType<typeof collectTableRecords> & {
     /** The index of the table's sheet among the sheets that are imported. */
     sheetAt: number
-    /** Values that hold for the whole table, by field. */
+    /** Values that apply to every row of the table and have no column of their own, keyed by field name. */
     whole: Map<string, string>
     missing: Column[]
   }
@@ -87,7 +87,8 @@ function isSuppliedByContext(part: SelectedTable, column: Column, asking: Questi
   const [word = ''] = named
   const read = named.size === 1 ? labels.read(word, '') : null
   if (read !== null && typeof read !== 'string' && !read.choices) {
-    // The value is recognised but not allowed. Copy it into the rows, so that each reports the error.
+    // The table's title names a value for this column that is recognised but not allowed. Copy the value into the rows
+    // anyway, so that validation reports the error on each row.
     for (const record of part.records) record.carried = {[column.field]: word, ...record.carried}
     return true
   }
@@ -107,8 +108,8 @@ function isSuppliedByContext(part: SelectedTable, column: Column, asking: Questi
 }
 
 /**
- * Applies a table's titles: a value named there fills a missing optional column, and money columns are ignored if the
- * title says that amounts are not in plain baht.
+ * Uses the title lines above a table. If they name one allowed value of an optional column that the table lacks, every
+ * row gets that value. If they say that amounts are in thousands or millions of baht, the money columns are ignored.
  */
 function applyTitles(
   {titles, sheet, given: input, records, matched}: SelectedTable,
@@ -133,7 +134,10 @@ function applyTitles(
   }
 }
 
-/** Lists the headings of the sheet columns that compete for a declared column, or returns '' if there are none. */
+/**
+ * Several spreadsheet columns may match the same expected `column`. Returns their headings, quoted and separated by
+ * commas, or '' if there is no such conflict.
+ */
 const rivalNames = (part: SelectedTable | undefined, column: Column): string =>
   (part?.matched ?? []).flatMap(({rivalFor, label}) => (rivalFor === column ? `“${label}”` : [])).join(', ')
 
@@ -155,9 +159,9 @@ function reportColumn(
       : buildImportMessage(otherTarget ? 'ask.otherHeading' : 'ask.column', {...otherTarget, name}),
     column: name,
     samples: [...new Set(each.sample.map((cell) => truncateAndMaskIds(cleanCell(cell), 60)))].slice(0, 3),
-    // Decide whether to remember the user's choice for later files. It is not remembered for a column without a
-    // heading, which can be identified only by its position in this file. Nor is it remembered for an ambiguous
-    // heading, or for the standard heading of the column in question.
+    // `lasting` saves the user's answer about this column for later imports. It is not set if the column has no
+    // heading, because only its position in this file identifies it. Nor is it set if the heading is ambiguous, or is
+    // already the standard heading of the field being asked about.
     ...(label !== '' && !each.isVague && label !== rivalFor?.heading && {lasting: true as const}),
     choices: () => [
       ...[...new Set([...doubts, ...columns])].map(({field, heading}) => ({value: field, label: heading})),
@@ -171,7 +175,8 @@ function reportColumn(
     asking.remark(buildImportMessage('remark.byValues', {name, column: column.heading}), where)
   if (column && part.sheet.hiddenColumns?.includes(each.at))
     asking.remark(buildImportMessage('remark.hiddenColumn', {name}), where)
-  // An unresolved required column is already reported as an error.
+  // The remarks below are for file columns that are not imported. Skip them if this column is one of several candidates
+  // for a required field, because that ambiguity is already reported as an error.
   if (column || rivalFor?.needed) return
   if (asking.answers[id] === doNotImportAnswer) asking.remark(buildImportMessage('remark.unreadColumn', {name}), where)
   else if (rivalFor)

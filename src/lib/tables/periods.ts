@@ -8,17 +8,17 @@ import {arabicDigits, cleanText} from '#thai'
 export type Month = {month: number; year: number | null}
 
 export type StatedPeriods = {
-  /** Buddhist years that stand without a month: `ปีงบประมาณ 2570`. */
+  /** The Buddhist Era years that the text mentions without a month, as in `ปีงบประมาณ 2570` (fiscal year 2570). */
   years: number[]
-  /** Lengths in months: `รอบ 9 เดือน`. */
+  /** The period lengths mentioned in the text, in months. For example, `รอบ 9 เดือน` (nine-month period) gives 9. */
   lengths: number[]
-  /** Halves of a fiscal year, 1 or 2: `ครึ่งปีแรก`. */
+  /** The halves of a fiscal year that the text mentions, as 1 or 2. For example, `ครึ่งปีแรก` (first half) gives 1. */
   halves: number[]
   /** Round numbers, as in `รอบที่ 2` or `ครั้งที่ 1/2570`. */
   rounds: number[]
   /** Ranges of months, as in `เม.ย. – ก.ย. 2570`. */
   ranges: {from: Month; to: Month}[]
-  /** The months up to which figures are given: `ณ 30 มิ.ย.`, `ไตรมาส 3`. */
+  /** The cut-off months that the text mentions, as in `ณ 30 มิ.ย.` (as of 30 June) or `ไตรมาส 3` (third quarter). */
   ends: Month[]
   /** Whether the text describes a monthly table, as in `ประจำเดือนมีนาคม` (for March). */
   isMonthly: boolean
@@ -51,7 +51,8 @@ const ofYear = `(?: ?/ ?(${anyYear}))?`
 
 const patterns = {
   dateInFigures: new RegExp(`(?<![\\d/])(\\d{1,2})/(\\d{1,2})/(${anyYear})`, 'g'),
-  // The year of a law, a letter or an order says nothing about the table.
+  // Matches a reference to a law, letter or order, such as `ที่ 12/2570`. The year in it must not be taken for the
+  // period that the table covers.
   citation:
     /(?:ระเบียบ|พระราช|พ\.ร\.[บฎ]|กฎ(?!า)|หลักเกณฑ์)(?:(?!ปี)\D){0,150}พ\.ศ\. ?\d{4}|(?<!(?:ครั้ง|รอบ|ไตรมาส))ที่ ?\d+\/\d{4}/g,
   range: new RegExp(`(?:ตั้งแต่|ระหว่าง)? ?${date} ?(?:-|(?:จน)?ถึง|to) ?${date}`, 'g'),
@@ -65,7 +66,10 @@ const patterns = {
   ),
 }
 
-/** The number of characters examined. A longer line is prose, on which the patterns would be slow. */
+/**
+ * The maximum number of characters searched for a reporting period in one line. Longer lines are prose rather than
+ * titles, and would make the regular expressions slow.
+ */
 const maxLength = 500
 
 function buddhistYear(digits: string | undefined): number | null {
@@ -80,8 +84,8 @@ const parseMonth = (name = '', year?: string): Month => ({
 })
 
 /**
- * Whether a date is the first day of a half-year or the last day of a quarter. Any other date is taken to be the
- * table's creation date.
+ * Whether a date can mark a reporting period: 1 April, 1 October or the last day of a quarter. Any other date is
+ * assumed to say only when the imported table was created.
  */
 const isBoundary = (day: number, month: number): boolean =>
   day === 1 ? month % 6 === 4 : month % 3 === 0 && day === (month === 3 || month === 12 ? 31 : 30)

@@ -66,8 +66,8 @@ export function readLargeTable<F extends string>(
 }
 
 /**
- * The number of rows sampled beneath new headings (`first`) and repeated headings (`again`). Printed reports repeat
- * their headings thousands of times.
+ * How many rows to sample below a heading row of a large sheet: `first` if the heading is new, `again` if it was seen
+ * before. `again` is small, because printed reports repeat their headings thousands of times.
  */
 const sampledRowCounts = {first: 60, again: 3}
 

@@ -14,7 +14,10 @@ import {createImportRowParser, resolveDuplicateRows, type TableRow} from './rows
 export type ParsedTable<F extends string = string> = {
   reading: TableReadReport
   rows: TableRow<F>[]
-  /** Extracts the given rows as a self-contained table, which parses identically without the rest of the file. */
+  /**
+   * Copies the rows at the given positions into a standalone table. Parsing that table gives the same values for those
+   * rows as parsing the whole file.
+   */
   plain(places: Iterable<number>): ImportedTableExtract
 }
 
@@ -138,8 +141,8 @@ export function createRowWarningTracker() {
 }
 
 /**
- * Builds a self-contained extract of the wanted rows. Dates are written out and values from group headings filled in,
- * because their context is not part of the extract.
+ * Copies the `wanted` rows of an imported sheet into a table that can be read without the rest of the sheet. Each row
+ * therefore gets complete dates, and the values that it inherited from group headings.
  */
 function plainTable(
   parts: readonly SelectedTable[],

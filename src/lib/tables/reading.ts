@@ -2,8 +2,8 @@
 import type {Message} from '#lib'
 
 /**
- * A possible answer to an import question. A string label is an untranslated name, and may be submitted in place of the
- * value.
+ * One possible answer to a question about an imported file. `label` is either a translatable message or a plain name,
+ * such as a unit's. A plain name is also accepted as the answer instead of `value`.
  */
 export type ImportAnswerChoice = {value: string; label: string | Message}
 
@@ -19,7 +19,7 @@ export type ImportQuestion = {
   answer: string | null
   /** Set if the answer is saved and applied to later files too. */
   lasting?: true
-  /** For a question about a column's meaning: the column's first values. */
+  /** Set if the question asks what a column means. Holds the column's first few values as examples for the user. */
   samples?: readonly string[]
 }
 
@@ -50,14 +50,17 @@ export type RowNote = {place: number; name: string; message?: Message | Message[
 export type TableReadReport = {
   /** The names of the sheets that were read. */
   sheets: string[]
-  /** All decisions that the user can make or change, including the meaning of each column. */
+  /**
+   * The questions that the import asks the user, such as what each column means. Answered questions are included, so
+   * that the user can change the answers.
+   */
   questions: ImportQuestion[]
   remarks: ImportRemark[]
   /** The errors that prevented any row from being read. */
   problems: CellProblem[]
   /**
-   * The notes from comparing the rows with the stored records. `count` is the total of each type, and `rows` lists the
-   * first few.
+   * Notes about how the imported rows compare with the existing records, grouped by type of note. `count` is the number
+   * of notes of that type, and `rows` holds the first few.
    */
   notes?: Partial<Record<ImportRowNoteKind, {count: number; rows: RowNote[]}>>
   /** The result of the preview, if there was one: how many rows would be imported, or why none would. */

@@ -22,8 +22,8 @@ import {cleanCell, isBlankOrDash, isEmptyCell, truncateAndMaskIds} from './texts
 type InheritedValues = Readonly<Record<string, string>>
 
 /**
- * One record of a table, before parsing. `waits` lists the columns whose text may continue in the next row, pending the
- * user's answer.
+ * The raw cells of one record in an imported table. `waits` lists the columns whose text might continue in the next
+ * row. The user has yet to say whether it does.
  */
 export type TableRecord = {waits?: number[]; row: Row; cells: readonly Cell[]; carried: InheritedValues}
 
@@ -41,8 +41,8 @@ export function collectTableRecords(table: Table, form: ImportTableDefinition, a
 }
 
 /**
- * Yields a table's records and reports other rows to `leaveOut`. Each record is yielded when the next begins, because
- * until then a row may still continue it.
+ * Yields the records of an imported table, and passes the skipped rows to `leaveOut`. A record can span several rows,
+ * so it is yielded only once the next record begins.
  */
 export function* iterateTableRecords(
   found: Table,
@@ -91,7 +91,8 @@ export function* iterateTableRecords(
       endsIn = row.row
     } else if (kind !== 'blank') leaveOut({kind, row: row.row})
     if (kind === 'between') lines.push(joinRowText(row))
-    // A printed report repeats its title along with the headings, and the title is not a group heading.
+    // A report laid out for printing repeats its title and column headings on each page. Discard the repeated title, so
+    // that it is not mistaken for the heading of a group of rows.
     if (kind === 'headings') lines = lines.filter((line) => !found.titles.includes(line.replace(/ ?\(ต่อ\)$/, '')))
     if (kind === 'note') noted = joinRowText(row)
     else if (kind === 'record' || kind === 'headings') noted = null
@@ -100,8 +101,8 @@ export function* iterateTableRecords(
 }
 
 /**
- * Whether a row without a name is a further record of the person above. It must have a recognised value, or all
- * required cells without being a total or note.
+ * Whether a row with a blank name is another record for the person in the row above. It is if a required column holds
+ * one of its allowed values. It also is if all required cells are filled and the row is not a total or a footnote.
  */
 function isFurtherRecord(row: Row, cells: readonly Cell[], {matched}: Table, layout: TableRowLayout): boolean {
   if (!layout.keys.every((at) => isBlankOrDash(cleanCell(row.cells[at])))) return false
@@ -212,8 +213,9 @@ function applyGroupHeadings(
   })
   const main = columns.find(({between, needed}) => between && needed)
   if (main && unknown.length > 0) now[main.field] ??= unknown.at(-1) ?? ''
-  // Groups can be nested, and the field that appeared first is the outermost. When a new heading changes a field, the
-  // values inherited from its inner groups no longer apply.
+  // Rows inherit values from the heading rows above them, and headings can be nested, such as an office and then a
+  // group within it. The field that appeared first is the outermost. A new outer heading (another office) clears the
+  // inherited inner values (the group).
   const previous = Object.entries(before)
   const ends = previous.findIndex(
     ([field]) => field in now || (columns.find((each) => each.field === field)?.within ?? '') in now,

@@ -80,7 +80,10 @@ function refuse(row: TableRow, {field, heading}: Column, {problem, hint, alone}:
   if (alone) row.alone = true
 }
 
-/** Creates a function that maps a record's cells to fields, including split cells and values inherited from above. */
+/**
+ * Creates a function that maps the cells of a spreadsheet row to import fields. One cell may be split into several
+ * fields. A field without a value may take it from a row above.
+ */
 function cellsByField(
   {matched, whole}: SelectedTable,
   columns: readonly Column[],

@@ -25,8 +25,8 @@ const isUnattended = ({answers}: QuestionCollector): boolean => answers.target =
 export const isTargetMismatchRemark = ({problem}: ImportRemark): boolean => problem.key === 'table.remark.otherTarget'
 
 /**
- * The result of comparing a text with the import's target. `silent` means that it names no year, period or agency. On a
- * mismatch, `other` describes what was expected.
+ * Whether a text in an uploaded file names the year, period or agency that the import is for. `silent` means that the
+ * text names none of these. On a mismatch, `other` describes what was expected.
  */
 type Verdict = 'silent' | 'agrees' | {other: Record<string, string>}
 
@@ -34,8 +34,8 @@ const isMonthOf = (day: Day, {month, year}: Month): boolean =>
   month === monthOf(day) && (year === null || year === yearOf(day) + 543)
 
 /**
- * Compares the periods named in a text with the expected period. Returns one list of results for each way of naming a
- * period.
+ * Checks whether each period mentioned in a spreadsheet's text matches the period being imported. Returns one list of
+ * booleans for each type of mention, such as '9 months', 'first half' or 'round 2'.
  */
 function periodMatches(stated: StatedPeriods, {from, to, round}: NonNullable<ImportTarget['period']>) {
   const {lengths, halves, rounds, ranges, ends, isMonthly} = stated
@@ -46,17 +46,18 @@ function periodMatches(stated: StatedPeriods, {from, to, round}: NonNullable<Imp
     halves.map(isHalf),
     rounds.map((number) => (round === undefined ? number <= 2 && isHalf(number) : number === round)),
     ranges.map((range) => isMonthOf(from, range.from) && isMonthOf(to, range.to)),
-    // Offices also name a period after the month in which they report on it.
+    // Also accept the month after the period ends, because some offices name the month in which they report. For
+    // example, April matches a period that ends on 31 March.
     ends.map((end) => isMonthOf(to, end) || isMonthOf(addDays(to, 1), end)),
-    // A table titled as a monthly report is acceptable for a numbered reporting round, because its results are
-    // cumulative. It is a mismatch when totals for a half-year are expected.
+    // The table's title calls it a monthly report. Treat that as the wrong period if the import expects half-year
+    // totals. Accept it if the import is for a numbered reporting round, because those results are cumulative.
     isMonthly && round === undefined && halves.length + rounds.length + lengths.length === 0 ? [false] : [],
   ]
 }
 
 /**
- * Builds the import target for a date range: the period itself if it is at most six months, and otherwise the fiscal
- * year, whose table may have columns for both halves.
+ * Determines which period an uploaded table is expected to cover. A date range of up to six months is used as it is. A
+ * longer range becomes its fiscal year, because a yearly table may have a column for each half.
  */
 export const buildPeriodImportTarget = (from: Day, to: Day): ImportTarget =>
   addMonths(from, 6) > to ? {period: {from, to}} : {fiscalYear: fiscalYearOf(to)}
@@ -75,8 +76,8 @@ const listFiscalYears = ({years, ranges}: StatedPeriods): number[] => [
 ]
 
 /**
- * Builds the import target for an audit's table: the year in the table's `name` if it has exactly one, and otherwise
- * the audit's fiscal year and the year before.
+ * Returns the fiscal year that a table imported for an audit is expected to cover. If the table's `name` mentions
+ * exactly one year, that year is expected. Otherwise both the audit's fiscal year and the year before are accepted.
  */
 export function buildAuditImportTarget(fiscalYear: number, name = ''): ImportTarget {
   const [named, other] = new Set(listFiscalYears(parseStatedPeriods(name)))
@@ -84,8 +85,9 @@ export function buildAuditImportTarget(fiscalYear: number, name = ''): ImportTar
 }
 
 /**
- * For each agency named in a text, returns whether it is the expected one. If one name contains another, only the
- * longer counts: เกษตรและสหกรณ์จังหวัด is not สหกรณ์จังหวัด.
+ * Returns one boolean for each agency named in the text: true if it is the agency that the import is for. A name that
+ * is part of a longer matching name is ignored. For example, เกษตรและสหกรณ์จังหวัด (agriculture and cooperatives
+ * office) does not also count as สหกรณ์จังหวัด (cooperatives office).
  */
 function agencyMatches(text: string, {own, others}: NonNullable<ImportTarget['agency']>): boolean[] {
   const key = normaliseForMatching(text)
@@ -96,8 +98,8 @@ function agencyMatches(text: string, {own, others}: NonNullable<ImportTarget['ag
 }
 
 /**
- * Compares texts with the import's target. Texts that name several years, periods or agencies match if the expected one
- * is among them.
+ * Checks whether texts from an imported file name the expected year, period and agency (`target`). If they name
+ * several, it is enough that the expected one is among them.
  */
 function compareWithTarget(texts: readonly string[], target: ImportTarget): Verdict {
   const {fiscalYear, orYearBefore, period, agency} = target
@@ -128,7 +130,8 @@ const periodHeading = /^(?:ปีงบประมาณ|รอบ(?:ที่|
 function constantColumns({headings, rows}: DetectedTable, {agency, period}: ImportTarget): string[] {
   return headings.flatMap(({at, label, meanings}) => {
     const key = normaliseForMatching(label)
-    // If the period column is itself imported, the import checks each row's period.
+    // Consider a 'period' column here only if it is not one of the imported columns. If it is imported, the period is
+    // already validated row by row.
     const isOfPeriod = period && meanings.length === 0 && periodHeading.test(key)
     if (!isOfPeriod && !(agency && agencyHeading.test(key))) return []
     const [text, other] = new Set(rows.map(({cells}) => cleanCell(cells[at])).filter((cell) => cell && cell !== label))
@@ -137,8 +140,8 @@ function constantColumns({headings, rows}: DetectedTable, {agency, period}: Impo
 }
 
 /**
- * Returns the file name if it suggests that the file is for the wrong year, period or agency. Returns nothing if the
- * file name, read together with the table's own text, is consistent with the expected ones.
+ * Returns the file name in an array, so that it is checked like a table title for a wrong year, period or agency. The
+ * array is empty if the name, read together with the table's own titles and headings, fits what the import expects.
  */
 function nameAsTitle({titles, sheet, headings}: DetectedTable, target: ImportTarget, fileName: string): string[] {
   const name = fileName.replace(/\.[a-z]+$/i, '').replaceAll('_', ' ')
@@ -178,8 +181,8 @@ const keyWithoutPeriod = ({label}: Heading): string => normaliseForMatching(pars
 const withoutDigits = ({label}: Heading): string => normaliseForMatching(label).replace(/\d/g, '')
 
 /**
- * Picks the columns for the import's target, if a table has columns for several periods or agencies. A column for
- * another target is never imported without asking. Answers about these columns apply only to the current file.
+ * A spreadsheet may have columns for several periods or agencies. This picks the columns for the one being imported,
+ * and never takes another's column without asking the user. The user's answers apply only to the current file.
  */
 export function selectColumnsForImportTarget(
   table: DetectedTable,

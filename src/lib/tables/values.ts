@@ -33,7 +33,7 @@ const badCells: Record<UnreadableCell['bad'], (value: string) => CellValueError>
 
 /** Matches spreadsheet errors such as #N/A, which a CSV file stores as ordinary text. */
 const errorText = /^#(?:N\/A|NAME\?|(?:REF|VALUE|DIV\/0|NUM|NULL|SPILL|CALC)!|##+)$|^Err:\d{3}$/
-/** Placeholders that programs and formulas write for a missing value. */
+/** Matches the texts that other software and spreadsheet formulas put in a cell that has no value. */
 const noValue = /^(?:NULL|N\/A|0)$/
 const dateAsText = (day: string) => cellError('cell.dateAsText', 'cell.formatAsText', {day})
 
@@ -62,8 +62,8 @@ export function createCellValueParser(
       ? ''
       : read(text, cell, within)
   }
-  // Cache results, because the same few values occur in thousands of rows. Values that raise a question are not cached,
-  // so that each of their rows is counted.
+  // Cache parsed values, because the same few values occur in thousands of rows. Do not cache a value that the user
+  // must be asked about, because the question counts every row that it affects.
   const known = new Map<Cell, {value: string; within: string | null}>()
   return (cell, within) => {
     if (cell === null) return ''

@@ -19,8 +19,8 @@ export function sortChoicesBySimilarity(text: string, words: readonly AllowedVal
 }
 
 /**
- * Builds a vocabulary that recognises entries by value, label or alias. The user is asked about any other text, which
- * until then is rejected with the error from `wrong`.
+ * Builds the matcher for an imported column with a fixed set of allowed values. A cell may contain a value, its label
+ * or an alias. Other text gets the error from `wrong` until the user chooses which value was meant.
  */
 export function buildVocabulary(
   name: string,

@@ -45,7 +45,8 @@ function normaliseText(text: string): string {
     .replace(marksOfLetter, normaliseMarks)
     .normalize('NFC')
     .trim()
-  // Repeat until stable, because joining and composing may bring further marks together.
+  // Repeat until the text stops changing. One pass can move Thai vowel and tone marks next to each other, and these
+  // then need cleaning too.
   return next === text ? text : cleanText(next)
 }
 

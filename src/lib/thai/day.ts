@@ -91,7 +91,10 @@ function inUtc(instant: string): string {
   return new Date(instant).toISOString()
 }
 
-/** Days since 1970-01-01, by integer arithmetic on years that begin in March, so that the leap day comes last. */
+/**
+ * Converts a date to the number of days since 1970-01-01. The calculation treats March as the first month, so that a
+ * leap day is the last day of its year.
+ */
 export function dayNumber(day: Day): number {
   const month = monthOf(day)
   const year = yearOf(day) - (month <= 2 ? 1 : 0)

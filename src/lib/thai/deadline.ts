@@ -7,7 +7,7 @@ import {addDays, type Day, dayFromNumber, dayNumber, weekdayFromDayNumber, yearO
  */
 export type Calendar = {covers(day: Day): boolean; holiday(day: Day): string | null}
 
-/** A calendar of the given holidays; `years` are the Gregorian years whose table is complete. */
+/** Builds a `Calendar` from a list of holidays. `years` names the Gregorian years for which the list is complete. */
 export function buildHolidayCalendar(
   holidays: readonly {day: Day; name: string}[],
   years: readonly number[],

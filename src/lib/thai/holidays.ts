@@ -1,5 +1,6 @@
-// The government holidays that ship with the product; an office adds and corrects its own in the settings.
-// holidays.json: {years: [{year (Buddhist), certainty, days: [{day (ISO), name: {th, en}}]}]}, substitution days as days of their own.
+// The government holidays built into Mukda. An office can add to and correct them in the settings. `holidays.json` has
+// the shape `{years: [{year, certainty, days: [{day, name: {th, en}}]}]}`, with Buddhist Era years and ISO dates. A day
+// off in lieu of a holiday has its own entry.
 import table from '#rules/parameters/holidays.json' with {type: 'json'}
 import {buddhistOffset, type Day} from './day.ts'
 import {buildHolidayCalendar, type Calendar} from './deadline.ts'

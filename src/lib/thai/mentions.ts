@@ -17,8 +17,8 @@ export type PersonIdentifiers = Record<'name' | 'address' | 'phone' | 'email', s
 export type Mention = {start: number; end: number; words: string; isCertain: boolean}
 
 /**
- * A regular expression whose first group captures a mention. With `isName`, the match must not be part of a longer
- * word.
+ * A regular expression that finds where a text mentions a person. Its first group captures the mention. If `isName` is
+ * set, the match must not be part of a longer word.
  */
 type MentionPattern = {source: string; isCertain: boolean; isName?: true}
 
@@ -97,8 +97,8 @@ function addressPatterns(typed: string): MentionPattern[] {
 const beginsWithTitle = new RegExp(`^${title}`)
 
 /**
- * Whether a matched name is a word of its own: it does not form one word with its neighbour (แม่น้ำ), and does not
- * begin or end inside a word (ทองคำมี…).
+ * Whether a name found in Thai text stands as a separate word. Thai has no spaces, so a match can be accidental: the
+ * name น้ำ also occurs in แม่น้ำ (river). A match that starts or ends in the middle of a word is rejected too.
  */
 function isSeparateWord(text: string, start: number, found: string, name: string): boolean {
   const from = Math.max(0, start - 30)
@@ -154,7 +154,10 @@ const continuation = new RegExp(
   `^(?:${afterName}|ได้|ที่|ซึ่ง|และ|หรือ|โดย|เพื่อ|ตาม|ใน|ภายใน|เมื่อ|ให้|ว่า|ด้วย|แล้ว|จึง|จะ|ไม่|เป็น|ผู้|ทราบ|ทาง|ก่อน|หาก|กับ|เพราะ|เนื่องจาก|ต่อไป|ทั้งนี้|ทันที|เรื่อง|เกี่ยวกับ|เจ้าของ|ราษฎร|หมายเลข|เบอร์|บ้านเลขที่|โปรด)`,
 )
 
-/** Whether the text after a first name is a surname, possibly after further syllables of a longer first name. */
+/**
+ * Whether `rest`, the text after a matched first name, starts with a surname. A few letters may come before the space,
+ * because the match may be only the beginning of a longer first name.
+ */
 function beginsWithSurname(rest: string): boolean {
   const words = /^([ก-์]{0,8}) ([ก-์]{2,24})(?![ก-์])/.exec(rest)?.slice(1)
   return words?.every((word) => !continuation.test(word)) ?? false

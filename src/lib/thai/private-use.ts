@@ -63,11 +63,17 @@ const replacements = new Map(
 /** The symbols that can begin an item of a pasted list. */
 export const pastedListBulletCharacters = bullets.map(([, characters]) => characters).join('')
 
-/** Replaces the private-use characters whose meaning is known, and leaves the others as they are. */
+/**
+ * Converts known Unicode private-use characters, such as Thai tone marks pasted from old PDFs, to standard characters.
+ * Unknown ones are left unchanged.
+ */
 export const replacePrivateUseCharacters = (text: string): string =>
   text.replace(/[\uf020-\uf71a]/g, (character) => replacements.get(character.charCodeAt(0)) ?? character)
 
-/** Prepares text for print. An unknown symbol is shown by its code, because all of them would print as one empty box. */
+/**
+ * Replaces private-use Unicode characters before printing. A symbol with no known replacement becomes its code, such as
+ * `[F0AB]`. Otherwise all such symbols would print as the same empty box.
+ */
 export const printableText = (text: string): string =>
   replacePrivateUseCharacters(text).replace(
     /[\uf021-\uf0ff]/g,

@@ -1,6 +1,7 @@
-// Ranks of the army, navy, air force and police, with their abbreviations. ร.ต., ร.ท., ร.อ. and จ.ส.ต. are read as army
-// ranks, which most people in a province who use them hold; those of the navy and air force are given in full. น.ต.,
-// น.ท., น.อ., จ.ต., จ.ท. and จ.อ. can mean either of these two, so a person has to choose.
+// Ranks of the army, navy, air force and police, with their abbreviations. Several services use ร.ต., ร.ท., ร.อ. and
+// จ.ส.ต. These are read as army ranks, the most common case in a province, so the navy and air force ranks must be
+// written in full. น.ต., น.ท., น.อ., จ.ต., จ.ท. and จ.อ. can mean either a navy or an air force rank, so the user has
+// to choose.
 
 /** A military or police rank in its stored form, with the abbreviation that is accepted for it, if any. */
 export type Rank = {title: string; abbreviation?: string}

@@ -60,8 +60,8 @@ export function readThaiDate(text: string, format: DateConvention = {}): ParsedT
 function readInstant(text: string, written: Day): ParsedThaiDate {
   const read = parseDateText(written, {})
   if (!read?.ok) return read ?? dateError('unreadable')
-  // Rebuild the timestamp from the parsed date. The original may be invalid because of a Buddhist-year leap day or too
-  // many decimals.
+  // Find the timestamp's date in Bangkok, using the already parsed date plus the original time. The original text may
+  // not parse as it is: it can have too many decimals, or be 29 February of a Buddhist Era year.
   const there = bangkokDay(read.day + text.slice(written.length).replace(/\.\d+/, ''))
   return there === read.day ? read : dateError('zone', {written: read.day, there})
 }

@@ -1,4 +1,5 @@
-// The form in which parts of names are searched for: without capitals or spaces, in Arabic digits.
+// Normalises names so that users can search for any part of them. The text is lower-cased, spaces are removed, and Thai
+// digits become Arabic digits.
 import {cleanText} from './clean-text.ts'
 import {arabicDigits, thaiDigits} from './digits.ts'
 import {toLegacyThaiGlyphs} from './private-use.ts'
@@ -13,8 +14,9 @@ export const buildNormalisedSearchText = (...parts: string[]): string =>
     .replace(/\s+/g, '')
 
 /**
- * Lists the spellings to search for in a column without a search key: Thai and Arabic digits, and the typing errors and
- * old PDF glyphs that earlier versions stored.
+ * Lists the ways in which a text may be spelled in a column that was not normalised for searching. The variants use
+ * Thai or Arabic digits. They also include the common typing errors and legacy PDF characters that older Mukda versions
+ * stored.
  */
 export function listSpellingVariants(text: string): string[] {
   const clean = cleanText(text)

@@ -11,14 +11,17 @@ type Element = {letters: string; count: number; isVariant: boolean; mark: string
  */
 type Key = {letters: string; marks: string; variants: string; sinceMark: number; sinceVariant: number; muted: boolean}
 
-/** The separator between name parts. It is lower than every weight, so that a shorter name sorts first. */
+/**
+ * Separates the parts of a sort key, such as first name and surname. It sorts before every character that encodes a
+ * letter, so 'Ann' comes before 'Anna'.
+ */
 const endOfPart = '!'
 const endOfLevel = '"'
 const maxKeyLength = 255
 
 /**
- * The weight prefix for symbols. Symbols and digits sort before letters (weights `%` to `}`), and other scripts after
- * them by code point.
+ * The character that introduces a symbol in a sort key. Keys sort in ASCII order: symbols (`#`), then digits (`$`),
+ * then letters (`%` to `}`). Other scripts come last, ordered by code point.
  */
 const symbol = '#'
 const digit = '$'
@@ -54,15 +57,16 @@ for (const [at, character] of [...latinMarks, ...thaiMarks].entries()) {
 for (const character of latin) registerElement(character.toUpperCase(), letter(letterWeights(character), 1, true))
 for (const [at, character] of [...'0123456789๐๑๒๓๔๕๖๗๘๙'].entries())
   registerElement(character, letter(`${digit}${at % 10}`))
-// Sara am sorts as sara aa and nikhahit, lakkhangyao as a variant of sara aa; paiyannoi and maiyamok are punctuation.
+// Four Thai characters are special. The vowel sara am (U+0E33) sorts as its two components, sara aa (า) and nikhahit
+// (U+0E4D). ๅ sorts as a variant of า. The abbreviation mark ฯ and the repetition mark ๆ are ignored, like punctuation.
 registerElement('\u0e33', letter(letterWeights('\u0e32') + letterWeights('\u0e4d'), 2))
 registerElement('\u0e45', letter(letterWeights('\u0e32'), 1, true))
 for (const character of '\u0e2f\u0e46') registerElement(character, ignored)
 
 /**
- * The key of several parts (first name, then surname) in the order in which `Intl.Collator('th')` sorts them part by
- * part: a leading vowel follows its consonant, tone marks count last, spaces and punctuation not at all.
- * Printable ASCII, at most 255 characters: enough for two parts of 60 letters.
+ * Builds a sort key from several texts, such as a first name and a surname. Keys sort as if `Intl.Collator('th')`
+ * compared the texts one by one. So a leading vowel counts after its consonant, tone marks only break ties, and spaces
+ * and punctuation are ignored. A key is printable ASCII of at most 255 characters, enough for two texts of 60 letters.
  */
 export const sortKey = (...parts: string[]): string => parts.map(partKey).join(endOfPart).slice(0, maxKeyLength)
 
@@ -107,7 +111,10 @@ function addMark(key: Key, mark: string): void {
   key.sinceVariant += 1
 }
 
-/** Encodes the number of letters before a mark. A longer run gets a lower weight, because the mark comes later. */
+/**
+ * Encodes, for a sort key, how many letters come before the next diacritic mark. More letters give a lower character
+ * code, so a word whose mark comes later sorts first.
+ */
 function encodeRunLength(length: number): string {
   if (length === 0) return ''
   if (length > maxRunLength)
@@ -115,7 +122,10 @@ function encodeRunLength(length: number): string {
   return String.fromCharCode(firstMark - length)
 }
 
-/** Builds the collation element of a character outside the tables, from its code point as three base-92 digits. */
+/**
+ * Builds the part of a sort key for a character that the sorting tables do not list, such as a Chinese character. It
+ * sorts by its Unicode code point, encoded as three base-92 digits.
+ */
 function foreignElement(code: number): Element {
   const character = String.fromCodePoint(code)
   if (/[\p{P}\p{Z}\p{C}\p{M}]/u.test(character)) return ignored

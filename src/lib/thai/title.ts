@@ -40,12 +40,18 @@ const inEveryForm = (rank: Title): Title[] =>
 
 const closedList: readonly Title[] = [...civil, ...military.flatMap(inEveryForm), ...english]
 
-/** All stored forms: Thai civilian titles, then ranks, then English titles. */
+/**
+ * All personal titles in their standard spelling: Thai civilian titles such as นาย (Mr), then ranks, then English
+ * titles.
+ */
 export const personTitles: readonly string[] = closedList.map(({title}) => title)
 
 const bare = (text: string): string => text.replace(/[ .()]/g, '')
 
-/** All ways to write a title, without dots, spaces and brackets, with the stored forms each may mean. */
+/**
+ * Maps each spelling of a personal title or rank to the standard titles that it can mean. An abbreviation may have
+ * several. Dots, spaces and brackets are removed from the keys.
+ */
 const titlesBySpelling = new Map<string, string[]>()
 for (const {title, aliases} of closedList) {
   for (const form of [title, ...aliases])
@@ -94,8 +100,8 @@ function titleAlternatives(): string {
 }
 
 /**
- * The title that precedes the first name in the same text, with the name that remains; null when there is none. A name
- * may begin like a title and still be complete (`นางนวล`), so a caller who knows the title should compare it.
+ * Splits a leading title, such as นาง (Mrs), from a first name. Returns null if there is no title. Some names only
+ * appear to start with a title (`นางนวล`), so a caller that knows the person's title should compare it with the result.
  */
 export function splitTitle(firstName: string): {title: string; rest: string} | null {
   const name = cleanText(firstName)

@@ -24,8 +24,8 @@ export function parseTextIntoBlocks(typed: string | null): TypedBlock[] {
 export function findFirstMisalignedTableRow(typed: string): string | null {
   let isBelowRow = false
   for (const {rows, plain} of splitIntoSections(typed)) {
-    // A lone tab-separated line is reported only if it contains a number and follows earlier table rows. It may belong
-    // to that table, with a subheading in between.
+    // A single line with tabs is not normally reported as a misaligned table row. It is reported if it contains a
+    // number and comes after a table, because it may continue that table below a subheading.
     const isUncertain = rows.length > 1 || (isBelowRow && rows.some(hasFigureAfterTab))
     const row = isUncertain && plain.map(plainLine).find(Boolean)
     if (row) return row
@@ -34,7 +34,10 @@ export function findFirstMisalignedTableRow(typed: string): string | null {
   return null
 }
 
-/** Splits a text into runs of rows and other lines. `aligned` becomes a table, and `plain` follows as lines. */
+/**
+ * Splits typed text into sections, each either a run of tab-separated lines or a single ordinary line. `aligned` holds
+ * the section's rows that form a table. `plain` holds its remaining lines, which are shown as text.
+ */
 function* splitIntoSections(typed: string): Generator<Record<'rows' | 'aligned' | 'plain', string[][]>> {
   const lines = cellsByLine(typed)
   for (let at = 0; at < lines.length; ) {
@@ -84,7 +87,10 @@ const closeMarker = /^(?:[-*◦]|[\d๐-๙]{1,3}[.)]|\([\d๐-๙]{1,3}\))(?=[ 
 const symbolMarker = new RegExp(`^[${pastedListBulletCharacters}\uf021-\uf0ff](?=[ ก-ฮเ-ไ])`)
 /** List markers that need a following space. Without one they begin an abbreviation or an amount: `ก.พ.`, `1.25`. */
 const spacedMarker = /^(?:[ก-ญa-h][.)]|\([ก-ฮa-z]\)|[\d๐-๙]{1,2}(?:\.[\d๐-๙]{1,2}){1,2}[.)]?)(?= )/
-/** Matches markers that may be decimal numbers, as in `1.5 ล้านบาท` or `10.30 น.`, and so cannot start a list. */
+/**
+ * Matches text that looks like a list number but may be a decimal, as in `1.5 ล้านบาท` (1.5 million baht) or `10.30 น.`
+ * (a time). Such a line can continue a list, but cannot start one.
+ */
 const decimal = /\.(?![1๑]$)[\d๐-๙]+$/
 
 const findListMarker = (line: string): string | undefined =>
@@ -130,16 +136,16 @@ function isRow(cells: readonly string[]): boolean {
 
 function hasFigureAfterTab(cells: readonly string[]): boolean {
   const [first, ...rest] = filled(cells)
-  // Do not mistake an indented list item for a table row with numbers. The item's own number ('1.') is not a table
-  // value, and neither is a number that is the item's whole text.
+  // A number after a tab suggests a table row. The exception is a list item whose whole text is a number, such as '1.',
+  // a tab and '500'.
   if (rest.length > 0)
     return rest.some((text) => figure.test(text)) && (rest.length > 1 || findListMarker(`${first} `) !== first)
   return cells[0] === '' && figure.test(first ?? '')
 }
 
 /**
- * Collects the consecutive table rows from `start`. After the first row, a line with the same number of cells also
- * counts, as does a figure without a label.
+ * Collects the consecutive lines of tab-separated text that form a table, from line `start`. The first line must pass
+ * `isRow`. A later line also qualifies if it has as many cells as the first, or has a number after a tab.
  */
 function collectRows(lines: readonly string[][], start: number): string[][] {
   const first = lines[start] ?? []
@@ -166,14 +172,15 @@ const usedColumns = (rows: readonly string[][]): number[] =>
   [...Array(maxColumns).keys()].filter((at) => rows.some((cells) => cells[at]))
 
 /**
- * Returns the leading rows whose columns are certain. A copied table has one tab between cells, but a typist presses
- * the tab key until the text looks aligned, and then the number of tabs says nothing about the column.
+ * Returns the leading rows of tab-separated text that can reliably be split into columns. A pasted table has exactly
+ * one tab between cells. A typist instead presses Tab until the text looks aligned, so counting tabs does not give the
+ * column.
  */
 function alignedRows(rows: readonly string[][]): string[][] {
   const [first = []] = rows
   const uneven = rows.findIndex((cells) => cells.length !== first.length)
   const even = rows.slice(0, uneven < 0 ? rows.length : uneven)
-  // The first column often has no heading.
+  // Ignore the first column when looking for a fully filled row, because its heading cell is often empty.
   const columns = usedColumns(even).slice(1)
   const hasFullRow = even.some((cells) => columns.every((at) => cells[at]))
   const isGrid = even.filter((cells) => cells.some(Boolean)).length > 1 && (hasFullRow || !isHead(first))
@@ -182,9 +189,9 @@ function alignedRows(rows: readonly string[][]): string[][] {
     filled(cells).length === filled(first).length && Boolean(cells[0]) === Boolean(first[0])
   if (rows.length > 1 && isHead(first) && rows.every(fillsEveryHeading)) return rows.map(filled)
   if (isLedger(rows)) return [...rows]
-  // The rows that do not align would be printed as plain lines below the table, where their numbers would have no
-  // column heading. In that case no table is made. A total row (รวม) is exempt, because merged cells often give it
-  // fewer tabs.
+  // Rows that do not line up with the columns would be printed as plain text below the table. If such a row has
+  // numbers, they would lose their headings, so make no table at all. A total row (รวม) is exempt, because merged cells
+  // often leave it with fewer tabs.
   const needsHeadings = (cells: readonly string[]) => hasFigureAfterTab(cells) && !cells[0]?.startsWith('รวม')
   return isGrid && !rows.slice(even.length).some(needsHeadings) ? even : []
 }

@@ -1,4 +1,5 @@
-// The name of a row's agency, for queries that join the unit as `agency` and the unit above it as `above`.
+// Helpers for selecting an audited agency's name in SQL. The query must join the `unit` table twice: the agency under
+// the alias `agency`, and its parent unit under the alias `above`.
 import {type Expression, sql} from 'kysely'
 import type {Reader} from '#core'
 import {isSubunitWithinOffice, unitNameOn} from '#modules/personnel'
@@ -23,8 +24,8 @@ export const selectAgencyColumnsAsOf = (day: string | Expression<unknown>) =>
   ] as const
 
 /**
- * The agency columns for an engagement. The current name is used while letters still go to the agency, and is frozen
- * once the report is decided or the engagement ends.
+ * The SQL columns that describe an engagement's audited agency. They give the agency's current name while letters are
+ * still being sent to it. Once the report is decided or the engagement ends, they give the name it had on that date.
  */
 export const engagementAgencyColumns = selectAgencyColumnsAsOf(
   sql`coalesce(engagement.report_decided_on, engagement.closed_on, engagement.cancelled_on)`,

@@ -37,8 +37,8 @@ async function engagementsCard(db: Reader, unitId: string, reader: PageViewerCon
     listUnopenedPlanItems(db, unitId, year),
   ])
   const carried = await listCarriedOverEngagements(db, ability, {year})
-  // An engagement may be carried over into this year's plan and then still have its report submitted before the
-  // previous year ends. Such an engagement is not counted as this year's work, as in the annual report.
+  // An engagement that was carried over into this year's plan may have been reported last year after all. Do not count
+  // it as this year's work. The annual report uses the same rule.
   const continued = carried.filter(({reportSubmittedOn}) => fiscalYearOf(reportSubmittedOn ?? today) === year)
   const reportedBefore = carried.length - continued.length
   for (const {state} of continued) counts.push({state, count: 1})

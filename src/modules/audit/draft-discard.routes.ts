@@ -95,8 +95,8 @@ export function draftDiscardRoutes(router: Routes, deps: Deps): void {
   for (const {list, label, find, discard} of draftKinds)
     form('discard', {
       path: `${list}/:id/removal`,
-      // A missing draft is no error here, because a form submitted twice finds it already deleted. Only `page` and the
-      // action require the draft.
+      // Do not throw here if the draft is missing, because a double submission finds it already deleted. `page` and
+      // `run` check for the draft themselves.
       load: (ctx) => find(deps.db, ctx.state.caller.ability, String(ctx.params.id), translatorFor(ctx)),
       requireOpen(draft) {
         if (draft && draft.state !== 'draft') throw conflict('audit.problem.notADraft')

@@ -29,9 +29,9 @@ type MemorandumOptions = {
   matter: string
   subject: string
   /**
-   * Whether the memorandum prints the user who submitted it as its signer. Leave this off for a document that may be
-   * typed in after it was approved: the typist then counts as the submitter, and would wrongly be printed as the
-   * signer.
+   * If true, the user who submitted the memorandum is printed as its signer. Leave this off for documents that may be
+   * entered in Mukda after their approval. Whoever types them in counts as the submitter, and would wrongly appear as
+   * the signer.
    */
   namesProposer?: boolean
   back(id: string): string

@@ -165,7 +165,8 @@ async function showOverview(ctx: Ctx, deps: Deps): Promise<void> {
     charter: charters.find(({state}) => state === 'approved') ?? charters[0],
   }
   const reader = getPageReader(ctx, deps)
-  // The year is capped at the current fiscal year, because from July the page defaults to the next one.
+  // From July, the page shows the next fiscal year by default. Cap the year at the current one, so that this year's
+  // ongoing audits are not listed as left over from an earlier year.
   const earlier = await listUnfinishedEarlierAudits(
     db,
     unit.id,

@@ -99,10 +99,10 @@ export type PlanningBasisTable = AuditRecordedColumns & {
 }
 
 /**
- * One auditable area in a fiscal year's audit universe. Amounts are in satang, and risk scores in hundredths.
- * `lastAuditedOn` and `openFindings` are entered manually, and the track record adds the unit's own audits to them.
- * `originId` is the original row of an area copied from year to year. `carriedFromYear` and `carriedReason` are set if
- * the score was carried forward from an earlier year.
+ * An area that could be audited in a fiscal year. Amounts are in satang, and risk scores in hundredths. `lastAuditedOn`
+ * and `openFindings` hold only manually entered history; the unit's own audits are added when the area's track record
+ * is built. If the area is copied from year to year, `originId` is its first row. If its score comes from an earlier
+ * year, `carriedFromYear` and `carriedReason` are set.
  */
 export type AuditableTable = AuditRecordedColumns & {
   id: string
@@ -157,8 +157,8 @@ export type RiskAssessmentTable = {
   summary: string | null
   frozenAt: string | null
   /**
-   * The start date of a correction in progress after the plan's approval, or null. `completedOn` is kept during the
-   * correction.
+   * If this risk assessment is being corrected after the audit plan was approved, the date on which the correction
+   * began. Otherwise null. `completedOn` keeps its value in the meantime.
    */
   correctingSince: string | null
   things: number

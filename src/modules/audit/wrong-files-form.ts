@@ -14,7 +14,10 @@ const fields = {
 
 export type MistakenFileRemovalInput = Input<typeof fields>
 
-/** The part of a form that deletes files which an agency sent by mistake. */
+/**
+ * Builds the shared options of a form that deletes files which an agency uploaded by mistake. `filesOf` lists the files
+ * that the user can choose from.
+ */
 export const buildMistakenFileRemovalForm = <R>(filesOf: (record: R) => Promise<{id: string; name: string}[]>) => ({
   async requireOpen(record: R) {
     if ((await filesOf(record)).length === 0) throw conflict('auditCorrection.problem.noFiles')

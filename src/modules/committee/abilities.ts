@@ -87,8 +87,8 @@ export const abilities: DefineAbilities = ({actor, allow, forbid, has, units, ti
   if (barred.length === 0) return
   forbid(['read', 'edit', 'hear'], 'AgendaItem', {id: {$in: barred}})
   forbid(['read', 'edit'], 'Resolution', {itemId: {$in: barred}})
-  // A follow-up agenda item reports the responses to the tasks of an earlier resolution. A member who is recused from
-  // that item may not see those responses on the resolution either, but may still read the resolution itself.
+  // Responses to a resolution's tasks appear both on the resolution and in a later follow-up agenda item. A member who
+  // is recused from that item must not see them in either place. The member may still read the resolution itself.
   forbid('follow', 'Resolution', {itemId: {$in: tied(itemsWithHiddenFollowUpKey)}})
   forbid('follow', 'OversightProject', {id: {$in: tied(barredProjectsKey)}})
 }

@@ -7,7 +7,9 @@ import {questionPanels} from './question/question.panel.ts'
 import {resolutionLetterPanels} from './resolution/resolution-letter.panel.ts'
 import {statisticsPanels} from './statistics/statistics.panel.ts'
 
-/** What committees add to the pages of other records. */
+/**
+ * Loads the panels that the committee module adds to record pages, such as those for proposed agenda items and minutes.
+ */
 export const panels: PanelLoader = async (...args) => [
   ...(await loadAgendaProposalPanels(...args)),
   ...(await minutesPanels(...args)),

@@ -101,8 +101,8 @@ export type MeetingTable = CommitteeRecordedColumns & {
   presiderId: string | null
   openedAt: string | null
   /**
-   * How reliable the timestamps are. Null if the meeting was recorded live, `typed-later` if it was entered on a later
-   * day, and `moved` if only its start and end are actual times.
+   * How reliable the meeting's recorded times are. Null means that they were recorded live. `typed-later` means that
+   * they were entered on a later day. `moved` means that only the meeting's start and end are actual times.
    */
   hours: 'typed-later' | 'moved' | null
   /** The number of members when the meeting began, and how many of them were present. */
@@ -144,8 +144,8 @@ export type AgendaItemTable = CommitteeRecordedColumns & {
    */
   orderTaken?: number | null
   /**
-   * JSON: the members who attended the meeting but were out of the room for this item, as the secretary stated them.
-   * Null if they follow from the times of arrival and departure.
+   * A JSON list of the attending members who were out of the room during this item, as entered by the secretary. If
+   * null, they are worked out from the members' arrival and departure times.
    */
   absentees?: Json<string[]> | null
   /** The member who was chosen to preside over this item if neither chair nor vice-chair took part. */
@@ -164,9 +164,9 @@ export type AgendaItemTable = CommitteeRecordedColumns & {
 export type ItemPartyTable = {id: string; itemId: string; officialId: string | null; name: string}
 
 /**
- * A member's recusal from an agenda item. `personId` is the official who held the seat, or else the account, or else
- * the seat itself, so that the recusal also applies to the person's later seats. `kept` is 1 if the member was
- * challenged but allowed to stay by secret ballot.
+ * A member's recusal from an agenda item. `personId` identifies the person, so that the recusal still applies if they
+ * later take another seat. It is their official ID, falling back to their account ID and then the seat ID. `kept` is 1
+ * if someone objected to the member but a secret ballot let them stay.
  */
 export type RecusalTable = CommitteeRecordedColumns & {
   id: string
@@ -229,9 +229,9 @@ export type ResolutionTable = CommitteeRecordedColumns & {
   /** The number of members present who had a ground for recusal, but were neither recused nor allowed to stay. */
   conflicted: number
   /**
-   * `challengedPresent` is the number of members whose impartiality was challenged but whom a secret ballot allowed to
-   * stay. For the closest such ballot, `keepVotesFor` is the number of votes in favour and `unchallenged` the number of
-   * members entitled to vote.
+   * A member whose impartiality is challenged may stay if the others agree in a secret ballot. `challengedPresent`
+   * counts the members who stayed this way. For the ballot with the narrowest result, `keepVotesFor` counts the votes
+   * in favour and `unchallenged` the eligible voters.
    */
   challengedPresent: number
   keepVotesFor: number | null
@@ -258,8 +258,8 @@ export type ResolutionTaskTable = CommitteeRecordedColumns & {
   what: string
   who: string
   /**
-   * The group to which the task was assigned, such as ทุกส่วนราชการ (all agencies). It is cleared once any of the group
-   * no longer has this task.
+   * The group's name, if the same task was assigned to a whole group, such as ทุกส่วนราชการ (all agencies). It is
+   * cleared as soon as one member of the group no longer has the task.
    */
   groupName: string | null
   ownerUnitId: string | null

@@ -77,8 +77,8 @@ export async function findRestrictedItemIds(
 }
 
 /**
- * Lists the IDs of the items hidden from a task's owner, who need not be a member: items that name the owner, or from
- * which the owner is recused.
+ * Lists the IDs of the agenda items to hide from a user who has been assigned a committee task. These are the items
+ * that name the user, or from which the user is recused. The user need not be a committee member.
  */
 export async function listItemsHiddenFromTaskOwner(db: Reader, actor: Actor): Promise<string[]> {
   const seats = hasRole(actor, 'committee-member') ? await seatsOfActor(db, actor) : []
@@ -107,7 +107,10 @@ const followedUpBy = cachedQuery((db: Reader, {ids}: {ids: readonly string[]}) =
   db.selectFrom('agendaItem').select('sourceId').where('id', 'in', ids).where('sourceSubject', '=', 'AgendaItem'),
 )
 
-/** Returns the IDs of the decided items whose tasks the given items follow up. */
+/**
+ * A follow-up agenda item reports on the tasks set under an item of an earlier meeting. Given the IDs of follow-up
+ * items, returns the IDs of those earlier items.
+ */
 export const listFollowedUpItemIds = async (db: Reader, ids: readonly string[]): Promise<string[]> =>
   ids.length === 0 ? [] : (await followedUpBy(db, {ids})).flatMap(({sourceId}) => sourceId ?? [])
 
@@ -119,7 +122,10 @@ const projectsOfFollowUps = cachedQuery((db: Reader, {ids}: {ids: readonly strin
     .where('agendaItem.id', 'in', ids),
 )
 
-/** The projects under oversight whose letters these items follow up. */
+/**
+ * An agenda item can follow up a letter about a project that the committee oversees. Returns the IDs of those projects
+ * for the given agenda items.
+ */
 export const listFollowedUpProjectIds = async (db: Reader, ids: readonly string[]): Promise<string[]> =>
   ids.length === 0 ? [] : (await projectsOfFollowUps(db, {ids})).map(({projectId}) => projectId)
 
@@ -169,8 +175,8 @@ const itemsAboutSecretary = cachedQuery((db: Reader, {chaired}: {chaired: readon
 )
 
 /**
- * Lists the items that a chair manages because they concern the secretary, until the minutes of their meeting are
- * confirmed.
+ * Lists the agenda items that are about the committee's secretary, and that the chair therefore manages instead. An
+ * item stays in this list until its meeting's minutes are confirmed.
  */
 export async function listItemsManagedByChair(
   db: Reader,

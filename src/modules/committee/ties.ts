@@ -32,9 +32,9 @@ export const chairManagedMeetingsKey = 'committee.entrusted-meetings'
 export const secretPaperItemsKey = 'committee.secret-copies'
 
 /**
- * Loads the ID lists that a member's or secretary's permissions depend on: the records hidden from the user by a
- * recusal, and those that the user manages as chair in place of a recused secretary. Hidden items stay hidden whatever
- * other roles the user has.
+ * Loads the record IDs needed to build a committee member's or secretary's permissions. Some records are hidden because
+ * the user is recused, whatever other roles the user has. Others are managed by the user as chair, because the
+ * secretary is recused.
  */
 export const loadCommitteeAccessLists: ActorAccessListLoader = async (db, actor): Promise<ActorLinks> => {
   if (!hasRole(actor, 'committee-member', 'committee-secretary')) return {}

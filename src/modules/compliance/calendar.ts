@@ -1,5 +1,5 @@
-// Legal deadlines in the calendar of the role responsible for the records. There is one entry for each rule and date,
-// which neither names nor counts the records.
+// Adds legal deadlines to the calendars of users whose role is responsible for meeting them. There is one entry per
+// compliance rule and date. It does not reveal which records are due, or how many.
 
 import {type Caller, type Deps, hasRole} from '#core'
 import type {CalendarEntry, CalendarRange} from '#services/calendar'

@@ -41,8 +41,8 @@ export async function countBreachesByDateRange(
 }
 
 /**
- * Counts the breaches on each date in a range for which a separate as-of check was run. A date without breaches has no
- * row.
+ * Counts breaches per date, using the stored results of compliance checks that were run as of a specific date. A date
+ * without breaches has no row.
  */
 export const countBreachesByCheckedDay = (db: Reader, visible: Expression<SqlBool>, from: Day, before: Day) =>
   db

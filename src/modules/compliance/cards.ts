@@ -73,8 +73,9 @@ export async function loadComplianceResultCards(
 }
 
 /**
- * Returns the breach counts for the trend chart: one date a week since results were first stored, and before that only
- * the dates that were checked separately. No count is estimated.
+ * Returns the number of compliance breaches on past dates, for the trend chart. There is one point per week since
+ * results were first stored (`firstOn`). An earlier date gets a point only if a separate check was run for it. No count
+ * is estimated.
  */
 const pastBreaches = cached(async (db, visible: SqlCondition, current: SqlCondition, firstOn: Day, asOf: Day) => {
   const from = addDays(asOf, -7 * weeksBack)

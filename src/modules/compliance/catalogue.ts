@@ -14,8 +14,9 @@ const folder = fileURLToPath(new URL('../../../rules/', import.meta.url))
 const shippedCatalogueCache = new WeakMap<readonly Module[], OfficeRuleCatalogue>()
 
 /**
- * The rules of law for the subjects that modules declare, read from `rules/` once.
- * @throws CatalogueError naming every wrong file and property
+ * Loads and caches the built-in compliance rules from the `rules/` folder, for the record types that the modules
+ * declare.
+ * @throws CatalogueError naming every invalid file and property
  */
 export function loadBuiltInRuleCatalogue({modules}: {modules: readonly Module[]}): OfficeRuleCatalogue {
   const read = shippedCatalogueCache.get(modules)

@@ -27,13 +27,10 @@ export type CheckOptions = {
 }
 
 /**
- * The summary of a compliance check.
- * `subjects` is the number of records and `evaluations` the number of results after the check. `outcomes` breaks those
- * results down by outcome.
- * `judged` is the number of results that were recalculated, and `changed` the number that were added, removed or
- * altered.
- * `standing` is true if the check updated the current results, and false if it checked another date.
- * `missed` is the number of `breached` results that only depart from good practice and break no law.
+ * The summary of a compliance check. After the check, there are `evaluations` results for `subjects` records, and
+ * `outcomes` counts them by outcome. `missed` counts the breaches that only depart from good practice and break no law.
+ * `judged` counts the recalculated results, and `changed` those that were added, removed or altered. `standing` is true
+ * if the check updated the current results, and false if it checked another date.
  */
 export type CheckReport = {
   asOf: Day
@@ -51,7 +48,10 @@ export type CheckContext = EvaluationRules & {
   deps: Deps
   caller: Caller
   options: CheckOptions
-  /** The date of a separate as-of check, or null if the check updates the current results. */
+  /**
+   * Set when compliance is checked as of a specific date, separately from the current results. Null for a normal check,
+   * which updates the current results.
+   */
   on: Day | null
   /** The rule subjects of the modules that the office uses. */
   subjects: RuleSubject[]

@@ -74,7 +74,7 @@ export const listRecordsMarkedForRecheck = (db: Reader, subject: string) =>
 
 const firstMark = cachedQuery((db) => db.selectFrom('checkPending').select(sql.lit(1).as('found')).limit(sql.lit(1)))
 
-/** Whether some of these records wait for a check. */
+/** Returns whether any of these records is queued to be checked again against the compliance rules. */
 export async function hasPendingRecheck(db: Reader, records: readonly RecordSelection[]): Promise<boolean> {
   const marks = await firstMark(db, {})
   if (marks.length === 0) return false

@@ -59,7 +59,8 @@ const saveResultsOfDay =
   }
 
 /**
- * Finishes an as-of check and records it in the audit trail. The date is marked as checked only if all rules were run.
+ * Finishes a compliance check that was run for a date other than today, and records it in the audit trail. The date is
+ * marked as checked only if all rules were run.
  */
 async function finishAsOfCheck(check: CheckContext, day: Day): Promise<void> {
   const {deps, caller, catalogue, options} = check
@@ -116,8 +117,9 @@ export async function loadCheckContext(deps: Deps, caller: Caller, options: Chec
   const before = await loadCheckState(deps.db)
   const today = deps.clock.today()
   const asOf = options.asOf ?? today
-  // `on` is null if this check updates the current results. That is the case for today, and also for the date of the
-  // stored current results, which can differ from today (for example in the demo data).
+  // `on` is the date of a check whose results are stored separately, or null if the check updates the current results.
+  // It is null for today, and for the date on which the current results were calculated. Those two dates can differ,
+  // for example in the demo.
   const on = asOf === today || asOf === before.asOf ? null : asOf
   const catalogue = on ? ruleCatalogueOnDate(deps, on) : currentRuleCatalogue(deps)
   const numbers = await loadOfficeParameters(deps.db)

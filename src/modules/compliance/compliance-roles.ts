@@ -2,8 +2,8 @@ import type {Actor, Role} from '#core'
 import {isSingleRecordRole} from '#services/accounts'
 
 /**
- * Whether the user has any role beyond access to a single record. A user without one can read that record's results,
- * but gets no tasks to correct them.
+ * Whether the user has a role that is not limited to one record, as a peer reviewer's is. Users with only such limited
+ * roles can read their record's compliance results, but get no tasks to fix them.
  */
 export const hasRoleBeyondSingleRecord = ({grants}: Actor): boolean =>
   grants.some(({role}) => !isSingleRecordRole(role))

@@ -40,7 +40,10 @@ import {
 import {diffResults, type ResultDifference} from './result.ts'
 import {secretRuleSubjectNames} from './rule-subject.ts'
 
-/** Brings the current results up to the day of the check: all, or without `full` only those that may have changed. */
+/**
+ * Re-evaluates the stored compliance results as of the check's date. With the `full` option, every result is
+ * re-evaluated. Without it, only results that may have changed are.
+ */
 export async function updateCurrentResults(check: CheckContext): Promise<CheckReport> {
   const {deps, options} = check
   await invalidateChangedRules(check)
@@ -57,8 +60,9 @@ export async function updateCurrentResults(check: CheckContext): Promise<CheckRe
 }
 
 /**
- * Deletes the stored fingerprints of the rules that have changed. An interrupted check leaves a mix of old and new
- * results, so such a rule must be rechecked even if its change is reverted.
+ * Deletes the stored hash of each changed rule, so that the rule counts as changed until a check completes. If this
+ * check is interrupted, the rule's results are a mix of old and new. They must then be recalculated even if the rule is
+ * changed back.
  */
 async function invalidateChangedRules({deps, caller, before, law}: CheckContext): Promise<void> {
   const same = Object.entries(before.law).filter(([id, fingerprint]) => law[id] === fingerprint)
@@ -67,8 +71,8 @@ async function invalidateChangedRules({deps, caller, before, law}: CheckContext)
 }
 
 /**
- * Updates the current results and the forecast of one rule subject.
- * @returns whether all of its records were checked
+ * Runs the compliance check for one type of record, and updates its current results and its forecast of breaches.
+ * @returns whether every record of that type was checked
  */
 export async function checkRuleSubject(check: CheckContext, ruleSubject: RuleSubject): Promise<boolean> {
   const {deps, asOf, before, law, options} = check
@@ -93,7 +97,8 @@ export async function checkRuleSubject(check: CheckContext, ruleSubject: RuleSub
 }
 
 /**
- * Checks all records of a subject. It resumes an interrupted check that had the same date, rules and recheck marks.
+ * Checks all records of one type against the compliance rules. An interrupted check continues where it stopped,
+ * provided that the date, the rules and the queued rechecks are unchanged.
  * @returns whether a check was resumed
  */
 async function checkAllOrResume(
@@ -112,8 +117,8 @@ async function checkAllOrResume(
   const resumeAfter = cursor?.fingerprint === fingerprint ? cursor.lastId : null
   const save: SaveResults = async (tx, of, found) => {
     const lastId = 'through' in of.stretch && of.stretch.through
-    // No resume position is saved for a secret record type. The separate job that checks secret records does not run
-    // the final clean-up that deletes these positions.
+    // Save the last checked ID, so that an interrupted check can resume there. Skip this for secret record types: a
+    // separate job checks them, and that job would never delete the saved ID.
     if (lastId && !ruleSubject.secret) await saveCheckCursor(tx.db, subject, fingerprint, lastId)
     return saveCurrentResults(check)(tx, of, found)
   }
@@ -134,7 +139,10 @@ async function checkChangedRecords(check: CheckContext, ruleSubject: RuleSubject
   )
 }
 
-/** Makes the new results the current ones. */
+/**
+ * Returns a function that replaces the stored current compliance results with newly evaluated ones, writing only the
+ * differences.
+ */
 const saveCurrentResults =
   (check: CheckContext): SaveResults =>
   async (tx, {subject, rules, stretch}, found) => {

@@ -19,7 +19,10 @@ export const listStoredDayResults = (db: Reader, day: Day, {subject, rules, stre
     .where((where) => where.and(recordRangeConditions(stretch)))
     .execute()
 
-/** Replaces the earlier results of a day and returns how many changed. */
+/**
+ * Saves the changes to the compliance results that are stored for one date. Returns the number of results added,
+ * changed or removed.
+ */
 export async function writeDayResults(
   db: Writer,
   day: Day,
@@ -69,7 +72,10 @@ const toDayResultRow = (
 export const deleteObsoleteDayResults = (db: Writer, day: Day, rules: readonly string[]) =>
   db.deleteFrom('ruleResultOfDay').where('day', '=', day).where('ruleId', 'not in', rules).execute()
 
-/** How many results of a day have each outcome, for one rule or for all, and for how many records. */
+/**
+ * Counts the compliance results stored for a date by outcome, and counts the records that they cover. If `rule` is
+ * null, all rules are included.
+ */
 export async function countResultsAsOfDate(
   db: Reader,
   day: Day,

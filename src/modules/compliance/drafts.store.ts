@@ -10,8 +10,8 @@ import {listRuleSubjects} from './rule-subject.ts'
 import type {RuleResultTable} from './tables.ts'
 
 /**
- * SQL fragments that tell whether a checked record (table alias `judged`) is final or still a draft. `isAct` is the
- * condition for being final. If it is omitted, a record is final once the date `actedOn` is set.
+ * SQL fragments for telling a final record from a draft. `from` selects the record's table under the alias `judged`. A
+ * record is final if the condition `isAct` holds or, without that condition, if the date `actedOn` is set.
  */
 type Draftable = {from: string; actedOn: string; isAct?: string}
 
@@ -53,11 +53,14 @@ const draftableSubjects = ({modules}: LawDeps) =>
 type Options = {
   /** If set, a record that became final only after this date also counts as a draft. */
   on?: Day | Expression<unknown>
-  /** Whether a deleted record is taken to have been a draft. */
+  /** If true, compliance results whose record has been deleted also count as results about drafts. */
   includesDeleted?: boolean
 }
 
-/** The condition on `rule_result` for the results about drafts under rules without a deadline. */
+/**
+ * Builds the SQL condition for the rows of `rule_result` that are only warnings because their record is still a draft.
+ * Results of rules with a deadline are never included.
+ */
 export function draftWarningCondition(db: Reader, deps: LawDeps, {on, includesDeleted}: Options = {}): SqlCondition {
   const parts = draftableSubjects(deps).map(({ruleSubject, from, actedOn, isAct = `${actedOn} is not null`}) => {
     const withDeadline = listRulesOfSubject(currentRuleCatalogue(deps), ruleSubject).filter(({versions}) =>

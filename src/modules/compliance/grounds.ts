@@ -13,7 +13,10 @@ import {noMissingRuleData} from '#core/rules/engine'
 import {readJson} from '#lib'
 import type {Day} from '#thai'
 
-/** The reasons for a result: the numbers used, each comparison, and what was not recorded. */
+/**
+ * The data that explains a compliance result: the rule's parameter values, the outcome of each comparison, and any
+ * missing input.
+ */
 export type RuleResultReasons = Pick<Evaluation, 'parameters' | 'reasons' | 'missing'>
 
 type Comparison = [
@@ -32,8 +35,8 @@ type Stored = {reasons?: Comparison[]; parameters?: RuleParameters; missing?: Mi
 const checkDatePlaceholder = 'asOf'
 
 /**
- * Serialises a result's grounds, always to the same text for equal grounds. Confidential values have already been
- * removed.
+ * Serialises the reasoning behind a compliance result as JSON: its comparisons, parameters and missing data. The same
+ * reasoning always gives the same text. Confidential values were removed before this call.
  */
 export function serialiseRuleResultGrounds(rule: Rule, {parameters, reasons, missing}: Evaluation): string {
   const comparedWithDay = findComparisonsWithCheckDate(rule)
@@ -52,7 +55,8 @@ export function serialiseRuleResultGrounds(rule: Rule, {parameters, reasons, mis
 }
 
 /**
- * Parses stored grounds, and replaces the check date placeholder with `asOf`, the date on which the result was found.
+ * Parses the stored explanation of a compliance result: the comparisons made, the parameters used and any missing data.
+ * The date of the check is stored as a placeholder, which is replaced with `asOf`.
  */
 export function parseGrounds(text: string, asOf: Day): RuleResultReasons {
   const {parameters = {}, reasons = [], missing = noMissingRuleData} = readJson<Stored>(text)
@@ -68,7 +72,10 @@ export function parseGrounds(text: string, asOf: Day): RuleResultReasons {
 
 const comparisonCache = new WeakMap<Rule, Set<string>>()
 
-/** Returns a rule's comparisons of a fact with the check date, each as the key `<fact> <operator>`. */
+/**
+ * Finds the conditions in a rule that compare one of the record's values with the date of the compliance check. Each is
+ * returned as a string of the form `<fact> <operator>`.
+ */
 export function findComparisonsWithCheckDate(rule: Rule): Set<string> {
   const made = comparisonCache.get(rule)
   if (made) return made

@@ -33,8 +33,8 @@ export const runFullCheckJob = createCheckJob(true)
 
 export const runPastDateCheckJob: JobRunner = async (deps, run) => {
   const day = String(run.payload.day)
-  // Brings the current results up to today first. If they were last updated on the requested date, a check of that date
-  // would overwrite them instead of being stored separately.
+  // Run today's compliance check before checking the past date. If the current results were still from that past date,
+  // the second check would overwrite them instead of storing its results separately.
   await runComplianceCheck(deps, {signal: run.signal})
   await runComplianceCheck(deps, {asOf: day, ...toCheckOptions(run)})
   return run.signal.aborted ? null : {location: withQuery(compliancePaths.lookBack, {day})}

@@ -21,8 +21,8 @@ export const pastDateCheckJobName = 'compliance.check-day'
 const maxMarkedRecords = 500
 
 /**
- * The maximum number of events whose records are looked up in one SQL statement. If an import exceeds it, the whole
- * subject is rechecked.
+ * The maximum number of events whose affected records are looked up in one SQL statement. If a large import produces
+ * more, all records of that type are rechecked instead.
  */
 const maxIds = 5000
 
@@ -30,8 +30,8 @@ const maxIds = 5000
 const ruleChangingSubjects = ['Holiday', 'OfficeParameter', 'RuleChange']
 
 /**
- * Whether an event changes the rules for all records. That includes the settings for when records begin and which
- * modules are in use.
+ * Whether an event can affect the compliance results of all records, as a new holiday or a changed rule does. Changing
+ * the start date of record keeping or the enabled modules also counts.
  */
 const changesLaw = ({subject, subjectId}: RecordedEvent): boolean =>
   ruleChangingSubjects.includes(subject) || (subject === 'Setting' && /^(records|modules)\./.test(subjectId))

@@ -46,7 +46,10 @@ export async function createParameterSourceLookup(deps: LawDeps) {
     return {
       certainty: isOwn ? 'practice' : rule.citation.certainty,
       isSetting,
-      /** Whether some version of the rule has this value. If not, the office must have set it. */
+      /**
+       * Whether any version of the rule file gives the parameter this value. If none does, the value must be one that
+       * the office configured.
+       */
       isOfRule: (value: number) => rule.file.versions.some(({parameters}) => parameters[name] === value),
       href: isSetting ? compliancePaths.parameter(id, name) : compliancePaths.rule(id),
     }

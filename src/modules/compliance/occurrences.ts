@@ -1,15 +1,19 @@
-// Splits a record into the units that a rule evaluates: the record itself, or each occurrence of its duty.
+// A compliance rule checks a record either once, or once for each time that a recurring duty applies to it. This file
+// splits a record into those occurrences.
 import type {Occurrence, Rule, RuleRecord} from '#core/rules'
 
-/** A record with the facts and the label of one occurrence. */
+/**
+ * A record to check against a compliance rule. For a recurring duty, `occurrence` says which instance is checked, such
+ * as one year of an auditor's training.
+ */
 export type RecordToEvaluate = RuleRecord & {occurrence?: Occurrence}
 
 export const maxLabelLength = 255
 
 /**
- * Returns one copy of a record for each time that a rule's duty falls on it, such as each year of an auditor's
- * training. If the list of these occurrences is empty, the record is evaluated once, without a start date for the
- * deadline.
+ * A rule can apply to one record repeatedly, such as an auditor's training requirement for each year. Returns one copy
+ * of the record for each such occurrence. If the list of occurrences is empty, the record is evaluated once, with no
+ * start date for the deadline.
  */
 export function splitByOccurrence(rule: Rule, record: RecordToEvaluate): RecordToEvaluate[] {
   const occurrences = record.occurrences?.[rule.id]

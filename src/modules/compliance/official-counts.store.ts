@@ -25,7 +25,10 @@ const countsByUnit = cached(async (db, urgencies: number[] | undefined, id?: str
 
 export const officialRuleSubjectName = 'official'
 
-/** Returns a function that says whether a user who can see certain fields may see a rule's results. */
+/**
+ * Returns a function that decides whether a user may see a compliance rule's results. The user must be able to read at
+ * least one of the fields that the rule checks. Some rules require access to all of them.
+ */
 function createRuleVisibilityCheck(deps: LawDeps) {
   const {rules} = currentRuleCatalogue(deps)
   const {needsAll, factsOf} = ruleVisibilityRequirements(loadBuiltInRuleCatalogue(deps))
@@ -51,7 +54,8 @@ export async function countOfficialResults(db: Reader, deps: LawDeps, ability: A
     const inUnit = unitIds.has(unitId) && sees(unitId)
     if (inUnit) known.push(...counts.filter(({ruleId}) => knows(ruleId, inUnit)))
   }
-  // Users may see more fields in their own file than in the other files of their unit.
+  // A user may see more fields in their own personnel file than in their colleagues' files. Add the counts for the
+  // rules whose results they may see only for their own file.
   for (const id of valuesOf('id'))
     for (const {unitId, counts} of await countsByUnit(db, urgencies, id))
       known.push(...counts.filter(({ruleId}) => knows(ruleId, sees(unitId, id)) && !knows(ruleId, sees(unitId))))

@@ -9,8 +9,9 @@ import {buildVisibleResultsCondition} from './visible-results.store.ts'
 const visibilityCache = createObjectCache<Ability, VisibleSubjects>(50)
 
 /**
- * Finds the records whose results belong on a record's page: the record, its parts and the periods of its duties.
- * `own` names the rule subjects of the record itself.
+ * Finds the records whose compliance results are shown on one record's page. These are the record itself, its child
+ * records, and the periods of its recurring duties. In the result, `own` lists the names under which rules check the
+ * record itself.
  */
 export async function findCheckedRecordsForPage(deps: Deps, ability: Ability, of: {subject: string; id: string}) {
   const {db, modules} = deps
@@ -21,8 +22,8 @@ export async function findCheckedRecordsForPage(deps: Deps, ability: Ability, of
       subjects,
       visible: buildVisibleResultsCondition(db, deps, ability, subjects),
     }))
-  // `within` finds the records that are part of the page's record. It is the same for all rule subjects of one record
-  // type, so only that of the first subject is called.
+  // Also include results for the records contained in the page's record, which `within` finds. Several rule subjects
+  // can check the same record type. They all have the same `within`, so call it only once per type.
   const within = [...Map.groupBy(ruleSubjects, ({record}) => record).values()].flatMap((alike) => {
     const ids = alike[0]?.within?.(db, of)
     return ids ? [{known: known(alike.map(({subject}) => subject.name)), ids}] : []

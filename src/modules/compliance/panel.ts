@@ -40,7 +40,8 @@ export const resultsPanel: PanelLoader = async (deps, caller, of, lang) => {
       exceptedUntil: marks(row).exceptedUntil,
     }
   })
-  // A related record that has its own page shows only its results that need action.
+  // The panel also shows the compliance results of related records. If such a record has its own page, list only its
+  // results that need action.
   const pageless = ruleSubjects.flatMap(({subject, hasNoPage}) => (hasNoPage ? subject.name : []))
   const concerned = items.filter(({outcome, of: whom, record}) =>
     whom === null || own.length === 0 || pageless.includes(record.subject)

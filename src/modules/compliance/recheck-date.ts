@@ -19,8 +19,9 @@ import {addDays, bangkokDay, type Calendar, type Day, isDay} from '#thai'
 export const dailyRecheckSentinelDate: Day = '0001-01-01'
 
 /**
- * How a rule version depends on the calendar. `days` holds the dates with which the check date is compared. `always` is
- * true if those dates cannot be determined.
+ * Describes when a rule's result can change just because time passes. `days` lists the dates, such as deadlines, with
+ * which the rule compares the date of the check. `always` is true if they cannot be determined, so the result could
+ * change on any day.
  */
 type DateDependencies = {days: readonly Operand[]; always: boolean}
 
@@ -40,8 +41,8 @@ export function snapshotFacts(subject: Subject, input: Facts, asOf: Day, calenda
 }
 
 /**
- * Returns the earliest event date in the facts that lies after the check date, or null if there is none. The facts
- * change on that date.
+ * Returns the earliest date in a record's data that is after the date being checked (`asOf`), or null if there is none.
+ * Planned dates are ignored. On the returned date, the data that the rules see will change.
  */
 export function nextEventDate(subject: Subject, {given: input, asOf}: FactsSnapshot): Day | null {
   let first: Day | null = null

@@ -13,8 +13,8 @@ import {addDays, type Day, isDay} from '#thai'
 import {findComparisonsWithCheckDate} from './grounds.ts'
 
 /**
- * The settings that override the office-wide start date of records, keyed by the name of a rule subject or of its
- * module.
+ * An office sets one date from which its records in Mukda are complete, and can override it for individual areas. This
+ * maps the name of a checked record type, or of its module, to the setting that holds the override.
  */
 const startDateSettings: Record<string, SettingKey & `records.${string}`> = {
   personnel: 'records.personnel',
@@ -27,7 +27,10 @@ const startDateSettings: Record<string, SettingKey & `records.${string}`> = {
   privacy: 'records.privacy',
 }
 
-/** The day on which the records of each subject begin, where the office has named one. */
+/**
+ * Loads, for each record type that compliance rules check, the date from which the office has kept those records in
+ * Mukda. Types without a configured date are omitted.
+ */
 export async function loadRecordsBeginDates(
   db: Reader,
   modules: readonly Module[],
@@ -46,9 +49,9 @@ export async function loadRecordsBeginDates(
 }
 
 /**
- * Turns a breach into an undecided result if the duty may have been performed before the office began keeping records
- * in Mukda. Returns null if it is a real breach. `endsOn` is the date from which the duty will be overdue even if it
- * was performed just before the records began.
+ * Changes a breach to 'undecided' if the duty may have been performed before the office began keeping records in Mukda.
+ * Returns null if the breach stands. The returned `endsOn` is the date on which the doubt ends: by then the duty is
+ * overdue again, even if it was performed the day before the records began.
  */
 export function downgradeBreachPredatingRecordKeeping(
   rule: Rule,
@@ -74,8 +77,9 @@ export function downgradeBreachPredatingRecordKeeping(
 }
 
 /**
- * Returns the facts as if a recurring duty was last done on the day before the records begin, so that it is breached
- * only one period later.
+ * Returns a rule's input as if the recurring duty was last done on the day before the office began keeping records in
+ * Mukda. Only missing or older dates are replaced. The office then has one full period before the duty counts as
+ * breached.
  */
 function assumeDoneBeforeRecords(
   {nextOn, terms}: RuleVersion,
@@ -104,9 +108,9 @@ export const isComparisonOfRecordedDates = (
   [expected, actual].every((value) => typeof value === 'string' && isDay(value))
 
 /**
- * Whether the date of a required action is missing, while all the dates that are recorded lie before the office began
- * keeping records in Mukda. For a rule without a date of its own, this indicates that the action may have been taken on
- * paper.
+ * Detects a required action that may have been done on paper before the office began using Mukda (`beginsOn`). Returns
+ * true if the action's date is missing and all recorded dates are before `beginsOn`. Used for rules that have no date
+ * of their own to compare.
  */
 function lacksEarlierStep({subject}: Rule, reasons: readonly EvaluationReason[], beginsOn: Day): boolean {
   const steps = reasons.filter(({fact}) => subject.facts[fact]?.type === 'date')

@@ -67,8 +67,9 @@ const holidayRemedy = ({ability, t}: ResultViewContext, year: number) =>
     : {mend: null, ask: t('compliance.result.askHolidays')}
 
 /**
- * Returns the first fact that is missing or fails its requirement. If only the time limit has passed, returns the first
- * required fact.
+ * Returns the name of the record's value (fact) that the user should fix to satisfy a rule. This is the first value
+ * that is missing, or else the first that fails a requirement. If the only problem is a missed deadline, it is the
+ * first value that the rule requires.
  */
 function firstFailingFact(rule: Rule, evaluation: Evaluation): string | null {
   const {reasons, missing} = evaluation

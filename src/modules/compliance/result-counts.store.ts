@@ -11,8 +11,8 @@ import {
 } from './visible-results.store.ts'
 
 /**
- * Counts each rule's results with the given urgencies, without a permission check. Callers use it to build the costly
- * visibility condition only for the rules that have any.
+ * Counts the compliance results with the given urgencies for each rule, without checking permissions. The SQL for a
+ * rule's permission check is costly to build, so callers use these counts to skip rules that have no results.
  */
 const countsByRule = cached(async (db, urgencies: number[], without: string) => {
   const rows = await db
@@ -74,7 +74,10 @@ const finishedByRule = cached(async (db) => {
   return new Map(rows.map(({ruleId, count}) => [ruleId, Number(count)]))
 })
 
-/** The counts of results that need action, with the filter under which the list shows the same results. */
+/**
+ * The numbers of compliance results that still need action. `filter` holds the query parameters that make the results
+ * list page show exactly those results.
+ */
 export type ActionableResultCounts = {counts: readonly ResultCount[]; filter: [string, string][]}
 
 /** Subtracts the duties that were done late or have lapsed from the counts of `countVisibleResults`. */

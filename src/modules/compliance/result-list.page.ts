@@ -72,8 +72,8 @@ export function resultsPage(
 }
 
 /**
- * Returns the label of the outcome filter. `breached` without a `missed` filter matches both breaches and missed
- * practices, so its label names both.
+ * Returns the label for the selected outcome filter. The outcome `breached` covers both breaches of law and departures
+ * from good practice. The label names both, unless the `missed` filter selects one of them.
  */
 function outcomeText({outcome, missed}: ResultFilter, t: ResultViewContext['t']): string | null {
   if (outcome === 'breached' && missed === undefined) return t('compliance.result.list.breachedOrMissed')

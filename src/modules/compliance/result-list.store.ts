@@ -26,7 +26,10 @@ export type ResultListQuery = {
   outcome?: Outcome
   /** `yes` matches only departures from good practice, which break no law. `no` matches all other results. */
   missed?: 'yes' | 'no'
-  /** `open`: without the duties that were done late or have lapsed. `late`: only the duties that were done late. */
+  /**
+   * Filters compliance results by the progress of the duty. `open` excludes duties that were done late or have lapsed.
+   * `late` keeps only duties that were done late.
+   */
   progress?: 'open' | 'late'
   rules?: readonly string[]
   unit?: string
@@ -86,7 +89,10 @@ export const listResults = (
     limit,
   )
 
-/** Results that will change by a day if nothing is done: duties that fall due, and met rules that must be renewed. */
+/**
+ * Lists the compliance results whose outcome will change by `until` if nobody acts. Either a duty reaches its deadline,
+ * or a requirement that is met now needs renewing.
+ */
 export const listUpcomingResults = (db: Reader, visible: Expression<SqlBool>, until: Day, limit: number) =>
   queryResultsByIndex(
     db,
@@ -167,10 +173,16 @@ export const subjectOfResult = (db: Reader, id: string) =>
 export const resultById = (db: Reader, visible: Expression<SqlBool>, id: string): Promise<ResultRow | undefined> =>
   selectResultsWithUnit(db).where(visible).where('ruleResult.id', '=', id).executeTakeFirst()
 
-/** Some rule subjects, with the SQL condition for their results that the user may see. */
+/**
+ * Limits a query for compliance results. `subjects` lists the record types to include, and `visible` is the SQL
+ * condition for the results that the user may see.
+ */
 export type VisibleSubjects = {subjects: readonly string[]; visible: SqlCondition}
 
-/** The records whose results are wanted: a single ID, or a subquery of IDs, within the given subjects. */
+/**
+ * Selects the records whose compliance results should be loaded. `ids` is one record ID or a subquery of IDs. `known`
+ * gives the record types and limits the results to those that the user may see.
+ */
 export type RecordSelection = {known: VisibleSubjects; ids: string | Expression<unknown>}
 
 /**
@@ -200,7 +212,7 @@ const listSelectionResults = (db: Reader, {known, ids}: RecordSelection): Promis
         .where('ruleResult.subjectId', 'in', ids as Expression<string>)
         .execute()
 
-/** Results of these records, the most urgent first; for a single record, all of them. */
+/** Lists the compliance results of the given records, most urgent first, up to `maxResultsOnRecordPage`. */
 export async function resultsOfRecords(db: Reader, records: readonly RecordSelection[]): Promise<ResultRow[]> {
   const found: ResultRow[] = []
   for (const some of records)
@@ -215,8 +227,8 @@ export const loadUnitNamesById = cached(async (db, ids: readonly string[]): Prom
 })
 
 /**
- * Lists the history of one compliance result, latest first. If the record once had a single result for the rule, before
- * it got one for each repetition of the duty, that older history is included.
+ * Lists the history of one compliance result, newest first. A rule that now gives one result per repetition of a duty
+ * may once have given a single result per record. That older history, stored with an empty `occurrence`, is included.
  */
 export const listResultHistory = (
   db: Reader,

@@ -53,10 +53,16 @@ export function parseResultFilter(query: ResultQueryParams, {rules, subjects}: C
   }
 }
 
-/** The authority of a rule, which is the first part of its id. */
+/**
+ * Returns the authority that a rule comes from, which is the first part of the rule's ID. For example,
+ * 'civil-service/probation-evaluated' gives 'civil-service'.
+ */
 export const ruleAuthority = ({id}: Pick<Rule, 'id'>): string => id.split('/')[0] ?? ''
 
-/** Turns the filter into a query: authority and severity are known from the catalogue, not from the rows. */
+/**
+ * Converts the list's filter to a database query. Result rows do not store their rule's authority or severity, so those
+ * filters are turned into a list of matching rule IDs.
+ */
 export function toResultListQuery(
   {rule, authority, severity, ...params}: ResultFilter,
   {rules}: Catalogue,

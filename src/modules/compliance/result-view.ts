@@ -80,7 +80,9 @@ export function canSeeRuleValues(
   return field === undefined || displayedRuleFacts(rule).every(field)
 }
 
-/** A stored outcome with the name under which pages show it. */
+/**
+ * Converts a compliance result's stored outcome for display. It adds `outcomeName`, the status name that pages show.
+ */
 export const toOutcomeView = ({outcome, missed}: Pick<ResultRow, 'outcome' | 'missed'>) => ({
   outcome,
   missed: missed === 1,
@@ -141,9 +143,9 @@ export function buildResultItem(reading: ResultViewContext, row: ResultRow) {
 
 /** Groups the breaches of a list by record, so that a record has one row with its further breaches beneath it. */
 export function groupBreachesByRecord<Item extends ReturnType<typeof buildResultItem>>(items: readonly Item[]) {
-  // The grouping key needs more than the record ID. Different recurring duties share one ID for the same period, so
-  // they are told apart by label. Repetitions of a duty on one record also have different labels but belong together,
-  // so their record type is used instead.
+  // Group by record ID plus label, because different periodic duties share one ID for the same period. The exception is
+  // a duty that repeats on one record. Its occurrences have different labels but belong in one group, so the record
+  // type replaces the label.
   const recurring = new Set(items.flatMap(({occurrence, record}) => (occurrence ? record.id : [])))
   const keyOf = ({id, outcome, record}: Item) =>
     outcome === 'breached' ? record.id + (recurring.has(record.id) ? record.subject : record.label) : id
@@ -157,7 +159,7 @@ export function groupBreachesByRecord<Item extends ReturnType<typeof buildResult
   })
 }
 
-/** Rebuilds the evaluation from which a stored result was made. */
+/** Converts a stored compliance result back into the rule engine's evaluation object. */
 export function rebuildEvaluationFromResult(
   row: Pick<ResultRow, 'ruleId' | 'versionFrom' | 'fingerprint' | 'outcome' | 'dueOn' | 'nextOn' | 'grounds' | 'asOf'>,
 ) {

@@ -92,8 +92,8 @@ function buildReasonRows(rule: Rule, evaluation: Evaluation, reading: ResultView
 type RulePart = 'applies' | 'requires' | 'deadline'
 
 /**
- * Returns the part of the rule to which the comparison at index `place` belongs. Comparisons are ordered: whom the rule
- * applies to, what it requires, then its deadline.
+ * Returns which section of a compliance rule contains the comparison at index `place`. Comparisons are numbered across
+ * three sections in turn: whom the rule applies to, what it requires, and its deadline.
  */
 export function findRuleSectionOfComparison(rule: Rule, {version: from}: Evaluation, place: number): RulePart {
   const version = rule.versions.find((each) => each.from === from)
@@ -102,7 +102,10 @@ export function findRuleSectionOfComparison(rule: Rule, {version: from}: Evaluat
   return !version || place < applies + listRuleComparisons(version.requires).length ? 'requires' : 'deadline'
 }
 
-/** Names the fact of a comparison. A computed value is described as it is on the rule's page. */
+/**
+ * Returns the label of the value that one of a rule's comparisons checks. A calculated value has no label of its own,
+ * so it gets the description shown on the rule's page.
+ */
 function reasonLabel(rule: Rule, evaluation: Evaluation, place: number, {lang, t}: ResultViewContext): string {
   const fact = evaluation.reasons[place]?.fact ?? ''
   const declared = findFactDeclaration(rule.subject, fact)

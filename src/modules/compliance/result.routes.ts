@@ -79,9 +79,9 @@ async function loadList(ctx: Ctx, deps: Deps) {
   const marks = await loadFollowUpStatusLookup(deps.db, rows, today)
   const page = resultsPage(reading, {rows, marks, filter, counted, onFirst: from === null, unitName})
   if (!list.rows) return list.complete(page)
-  // If the user has chosen a sort order, breaches are not grouped by record, because grouping would change that order.
-  // The button that creates an audit finding is hidden while rows are narrowed by a column value, because it applies
-  // only the main filters and would include other rows.
+  // The user has sorted or narrowed the list. Do not group breaches by record, because that would change the chosen
+  // order. If the list is narrowed to a column value, also hide the button that creates an audit finding. It ignores
+  // that narrowing, so the finding would include rows that are not shown.
   const records = page.items.flatMap((item) => groupBreachesByRecord([item]))
   const hasSelection = list.parameters.some(([name]) => name.startsWith('is.'))
   return list.complete({...page, records, makeFinding: hasSelection ? null : page.makeFinding})

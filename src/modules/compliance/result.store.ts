@@ -18,8 +18,8 @@ import {type EvaluatedResult, isSameResult, type ResultDifference} from './resul
 import type {RuleResultHistoryTable, RuleResultTable} from './tables.ts'
 
 /**
- * A set of one subject's records: either explicit IDs, or the ID range after `after` up to and including `through`.
- * Null leaves that end open.
+ * Selects records of one type, either by a list of IDs or by the range `after < id <= through`. A null bound means no
+ * limit on that side.
  */
 export type RecordIdsOrRange = {ids: readonly string[]} | {after: string | null; through: string | null}
 

@@ -39,7 +39,10 @@ async function loadViewContext(deps: Deps, {actor, ability}: CallerWithAccount) 
   return buildResultViewContext(deps, ability, account?.lang === 'en' ? 'en' : 'th')
 }
 
-/** Names each open breach by its record and rule. The page of a result says how to correct the breach. */
+/**
+ * Builds a task item for each unresolved compliance breach, labelled with its record and rule. Each links to the page
+ * that explains how to correct it.
+ */
 async function breachItems(deps: Deps, caller: CallerWithAccount, missed: 'yes' | 'no'): Promise<TaskItem[]> {
   const [visible, reading] = await Promise.all([
     visibleBreachCondition(deps.db, deps, caller.ability),
@@ -67,7 +70,8 @@ export const resultTasks: ReadTasks = async (deps, caller) => {
     ['undecided', sumResultCounts(counts, {outcome: 'undecided'}), 'neutral'],
   ] as const
   const counted = shown.map(async ([name, count, tone]): Promise<Task[]> => {
-    // A count of zero is shown for breaches, but not for missed or undecided results.
+    // Always show the number of breaches, even if it is zero. Hide the other two counts (missed good practice and
+    // undecided results) when they are zero.
     if (name !== 'breached' && count === 0) return []
     const href = withQuery('/compliance/results', [
       ...outcomeFilterParams(name),

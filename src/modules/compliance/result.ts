@@ -108,9 +108,8 @@ export function toEvaluatedResult(
     countsOn: beganOn ?? (standing && findCountingDate(rule, evaluation, standing.facts)),
     versionFrom: evaluation.version,
     fingerprint: evaluation.fingerprint,
-    // A prohibited situation, such as an auditor holding a finance duty, has no deadline. Once it has ended, its start
-    // date is stored as `dueOn`, because `resultNeedsAction` drops a past breach from the to-do lists only if it has a
-    // due date.
+    // A breach such as an auditor holding a finance duty has no deadline. But `resultNeedsAction` removes a past breach
+    // from the to-do lists only if it has a due date. So once such a breach has ended, store its start date as `dueOn`.
     dueOn: evaluation.dueOn ?? (beganOn && !isOpen ? beganOn : null),
     nextOn: evaluation.nextOn,
     grounds: serialiseRuleResultGrounds(rule, evaluation),
@@ -140,7 +139,8 @@ const digestOf = ({
   )
 
 /**
- * Returns an undecided evaluation under every rule for a record with invalid facts, and lists those facts as missing.
+ * Used when a record cannot be checked because some of its values (`facts`) are invalid. Returns an 'undecided'
+ * evaluation for each rule, which reports those values as missing.
  */
 export const buildUndecidedEvaluations = (
   id: string,
@@ -160,7 +160,9 @@ export const buildUndecidedEvaluations = (
     missing: {...noMissingRuleData, facts},
   }))
 
-/** The part of a stored result that shows whether a new one is the same. */
+/**
+ * The columns of a stored compliance result that are needed to tell whether a newly calculated result differs from it.
+ */
 export type StoredResult = Pick<RuleResultTable, 'id' | 'subjectId' | 'ruleId' | 'occurrence' | 'digest'> & {
   dueOn?: Day | null
 }
@@ -173,7 +175,10 @@ export type ResultDifference = {
   added: EvaluatedResult[]
   differing: Map<string, EvaluatedResult>
   gone: string[]
-  /** The results in `differing` whose `occurrence` key has changed, each with its previous key. */
+  /**
+   * The results in `differing` that reuse a stored row with a different `occurrence` key, which identifies one
+   * repetition of a duty. `formerKey` is the key that the row had before.
+   */
   rekeyed?: {result: EvaluatedResult; formerKey: string}[]
 }
 
@@ -204,9 +209,9 @@ export function diffResults(stored: readonly StoredResult[], found: readonly Eva
 }
 
 /**
- * A record has either one result under a rule, or one for each repetition of the rule's duty. When it switches between
- * the two, for example after an upgrade, this picks the new result that takes over the stored row. The result's URL,
- * assignment and exception are thereby preserved.
+ * Picks the newly calculated compliance result that should reuse a stored row, so that the row's URL, assignment and
+ * exception survive. This is needed when a rule switches between one result per record and one result per repetition of
+ * a duty, for example after an upgrade.
  */
 function successorOf(row: StoredResult, candidates: readonly EvaluatedResult[]): EvaluatedResult | undefined {
   if (row.occurrence !== '') return candidates.find(({occurrence}) => occurrence === '')
@@ -222,7 +227,10 @@ const recordAndRule = ({subjectId, ruleId}: Pick<EvaluatedResult, 'subjectId' | 
 const keyOf = (result: Pick<EvaluatedResult, 'subjectId' | 'ruleId' | 'occurrence'>) =>
   `${recordAndRule(result)} ${result.occurrence}`
 
-/** Whether the result is the same, even if the record's name or unit, or the day of the next check, has changed. */
+/**
+ * Whether a new evaluation matches the stored compliance result. Differences in the record's name, its unit or the
+ * recheck date are ignored.
+ */
 export const isSameResult = (row: RuleResultTable, found: EvaluatedResult): boolean =>
   row.outcome === found.outcome &&
   row.missed === found.missed &&

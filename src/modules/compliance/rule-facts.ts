@@ -16,7 +16,10 @@ const ruleFactsCache = new WeakMap<Rule, RuleFacts>()
 /** Returns the facts that a rule's requirements test. A user who may see none of them cannot see the rule's results. */
 export const requiredRuleFacts = (rule: Rule): readonly string[] => ruleFactsOf(rule).demanded
 
-/** All facts whose values may appear in a result of the rule, including its days; never confidential ones. */
+/**
+ * Lists the names of the record values that a rule's result may display. These are the values used in its conditions
+ * and date calculations, except confidential ones.
+ */
 export const displayedRuleFacts = (rule: Rule): readonly string[] => ruleFactsOf(rule).looked
 
 /** Every fact on which a result depends. */

@@ -5,7 +5,10 @@ import type {RuleSubject} from '#core/rules'
 export const listRuleSubjects = (modules: readonly Module[]): RuleSubject[] =>
   modules.flatMap(({ruleSubjects}) => ruleSubjects ?? [])
 
-/** Lists the names of the secret rule subjects, which no report of a check counts. */
+/**
+ * Lists the names of the checked record types that are marked secret. Their results are left out of the counts that a
+ * compliance check reports.
+ */
 export const secretRuleSubjectNames = (modules: readonly Module[]): string[] =>
   listRuleSubjects(modules).flatMap(({subject, secret}) => (secret ? subject.name : []))
 
@@ -15,7 +18,10 @@ export const canSeeAnyResults = (modules: readonly Module[], ability: Ability): 
     Object.keys(subject.facts).some((fact) => ability.can('read', record, fact)),
   )
 
-/** Lists the rule subjects that have a recurring duty which the user has permission to perform. */
+/**
+ * Lists the recurring compliance duties that the user has permission to perform. Each item is a rule subject (a type of
+ * record that rules check), with the duty in `work`.
+ */
 export const listPermittedDuties = (modules: readonly Module[], ability: Ability) =>
   listRuleSubjects(modules).flatMap((each) => {
     const work = each.duty ?? each.yearsWork
@@ -23,8 +29,8 @@ export const listPermittedDuties = (modules: readonly Module[], ability: Ability
   })
 
 /**
- * Returns a function that gives each field a grouping key. Two fields get the same key if the user may see them on the
- * same records.
+ * Returns a function that maps a field name to a key, for grouping fields by read permission. Two fields get the same
+ * key if the same permission rules decide where the user may see them.
  */
 export function createFieldVisibilityKeyLookup(ability: Ability, record: Subject): (field: string) => string {
   const rules = ability.possibleRulesFor('read', record)

@@ -30,8 +30,9 @@ import {formatUnconfirmedRuleWarning, type ResultViewContext} from './result-vie
 import {describeCondition, describeReference, formatRuleCaseFacts, formatRuleSummary} from './text.ts'
 
 /**
- * Sums result counts by outcome, each with a link to the filtered list. `fields` holds further query parameters, or
- * null for no links. Pages show `columns`, which separates missed practices from breaches.
+ * Totals compliance results by outcome, and links each total to the list of those results. `fields` holds extra query
+ * parameters for the links; pass null to omit the links. Pages display each total's `columns`, which count breaches of
+ * law separately from departures from good practice.
  */
 export function sumCountsByOutcome(
   counts: readonly Pick<ResultCount, 'outcome' | 'missed' | 'count'>[],

@@ -40,9 +40,9 @@ type ResultColumns = {
 }
 
 /**
- * The current result of one rule for one record. It is written only when it changes; `as_of` is the day on which it was
- * found. `urgency` orders outcomes, `again_on` is the first day on which time alone could change it, `digest` changes
- * with any part of it.
+ * The current result of one compliance rule for one record. The row is written only when the result changes, and `asOf`
+ * is the date on which it was found. `urgency` is the sort order. `againOn` is the first date on which it could change
+ * without an edit, such as when a deadline passes. `digest` is a fingerprint of the whole result.
  */
 export type RuleResultTable = ResultColumns & {
   id: string
@@ -63,9 +63,9 @@ export type RuleResultTable = ResultColumns & {
 }
 
 /**
- * A former result, which was current from `asOf` until the day before `endedOn`. The periods of one record and rule
- * never overlap. It keeps the rule version and parameters of its time. `became` is the next outcome, or null if the
- * record is no longer checked.
+ * A superseded compliance result, with the rule version and parameters that applied at the time. It was valid from
+ * `asOf` until the day before `endedOn`, and these periods never overlap for the same record and rule. `became` is the
+ * outcome that replaced it, or null if the record is no longer checked.
  */
 export type RuleResultHistoryTable = ResultColumns & {
   id: string
@@ -81,7 +81,10 @@ export type RuleResultHistoryTable = ResultColumns & {
   recordedAt: string
 }
 
-/** A result of a separate check as of a date other than today, based on what was recorded when the check ran. */
+/**
+ * A result of a compliance check that was run for a chosen date instead of today. It is based on the records as they
+ * were when the check ran.
+ */
 export type AsOfDateResultTable = {
   id: string
   day: string
@@ -102,10 +105,16 @@ export type AsOfDateResultTable = {
 /** The columns that identify a row's record and rule. The SQL condition for visible results needs them. */
 export type ResultRefColumns = Pick<RuleResultTable, 'id' | 'subject' | 'subjectId' | 'ruleId' | 'unitId' | 'label'>
 
-/** The first day on which a record will breach a rule, if nothing is done. */
+/**
+ * A predicted compliance breach. `breachedOn` is the first date on which the record will breach the rule if nothing is
+ * done.
+ */
 export type RuleForecastTable = ResultRefColumns & {occurrence: string; missed: number | null; breachedOn: string}
 
-/** A date for which a separate as-of check was run, and when it last ran. */
+/**
+ * Records that compliance was checked as of the date `day`, separately from the current results. `checkedAt` is when
+ * that check last ran.
+ */
 export type CheckedDayTable = {day: string; checkedAt: string}
 
 /**
@@ -120,7 +129,10 @@ type CheckStateTable = {
   checkedAt: string | null
   subjects: number
   turn: number
-  /** The day on which the stored forecast was made, and its last day. */
+  /**
+   * `forecastOn` is the date on which the stored forecast of breaches was calculated. `forecastUntil` is the last date
+   * that it covers.
+   */
   forecastOn: string | null
   forecastUntil: string | null
 }

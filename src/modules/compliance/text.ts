@@ -68,7 +68,10 @@ export const describeExpectedValue = (
   lang: Lang,
 ): string => describeDemand(operator, formatFactValue(expected, lang, fact), expected, translator(lang))
 
-/** The operators whose label needs no value after it when the expected value is true. */
+/**
+ * Operators that are described by their label alone when a rule expects `true`. For example, the text says that a date
+ * is known, without adding 'yes'.
+ */
 const unaryOperators = new Set(['known', 'validNationalId'])
 
 function describeDemand(operator: string, expected: string, value: Operand | RecordedFactValue, t: Translate): string {
@@ -85,7 +88,10 @@ function describeOperand(operand: Operand, wording: RuleTextContext, fact: Fact 
     : formatFactValue(operand, wording.lang, fact)
 }
 
-/** The name of a fact, or for a computed value what it is computed from. */
+/**
+ * Returns a readable label for a value that a rule checks. For a computed value, such as the day before some date, the
+ * label describes the calculation.
+ */
 export function describeReference({fact, params}: FactReference, wording: RuleTextContext): string {
   const declared = findFactDeclaration(wording.rule.subject, fact)
   if (declared) return declared.label[wording.lang]

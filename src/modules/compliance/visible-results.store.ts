@@ -28,8 +28,8 @@ const maxIndividualLookups = 500
 const maxListedUnits = 20
 
 /**
- * Whether the user may read the officials of many units. Listing all those officials then costs more than looking up
- * each result's official.
+ * Whether the user may read officials in more than `maxListedUnits` units. If so, checking access for each compliance
+ * result is cheaper than first listing every readable official.
  */
 const readsManyOfficials = (ability: Ability, field: string): boolean =>
   listPermissionRowFilters(ability, 'read', 'Official', field)?.some(({values}) => values.length > maxListedUnits) ??
@@ -58,7 +58,10 @@ export function buildVisibleResultsCondition(
 export const canSeeRuleResults = (db: Reader, deps: LawDeps, ability: Ability, ruleId: string): boolean =>
   buildVisibilityParts(db, deps, ability, undefined, new Map([[ruleId, 0]])).length > 0
 
-/** A condition that names results by their ids. A query with it should use no other index. */
+/**
+ * An SQL condition that selects compliance results by an explicit list of IDs. A query that receives one should look
+ * the rows up by ID and not use another index.
+ */
 export class ResultIdsCondition extends SqlCondition {}
 
 const maxIds = 500
@@ -76,8 +79,9 @@ export const buildVisibleCurrentResultsCondition = async (
   buildVisibleResultsCondition(db, deps, ability)
 
 /**
- * Returns a condition that lists the IDs of the user's results, or null if there are too many. It uses `union all`,
- * because with `or` a database server would scan all results.
+ * Returns an SQL condition of the form `id in (…)` for the compliance results that the user may see, or null if there
+ * are too many. The permission conditions are combined with `union all`, because `or` would make a database server scan
+ * all results.
  */
 const findFewResultIds = cached(async (db, parts: SqlCondition[]) => {
   if (parts.length === 0) return null
@@ -131,8 +135,9 @@ function buildVisibilityParts(
 }
 
 /**
- * Says which facts a user must be able to see in order to see a rule's results: any one required fact of a shipped
- * rule, or all facts of a rule that the office added.
+ * Determines which record fields (facts) a user must be allowed to read in order to see a rule's results. For a
+ * built-in rule, any one of its required facts is enough. For a rule that the office added, the user needs every fact
+ * that the rule uses.
  */
 export function ruleVisibilityRequirements(shipped: Catalogue) {
   // To see the results of a rule that the office added, a user must be allowed to read every field that the rule uses.
@@ -143,8 +148,8 @@ export function ruleVisibilityRequirements(shipped: Catalogue) {
 }
 
 /**
- * Builds the visibility conditions of one subject. Rules whose fields the user may see on the same records share a
- * condition, so there is usually only one.
+ * Builds the SQL conditions for the compliance results that the user may see on one type of record. Rules share a
+ * condition if the user has the same access to the fields that they test. There is usually only one condition.
  */
 function buildSubjectConditions(
   db: Reader,

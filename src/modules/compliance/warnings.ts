@@ -1,4 +1,5 @@
-// The breached and undecided results of a record and its parts, as sentences for whoever is asked to sign the record.
+// Builds the compliance warnings shown to the person who is asked to sign a record. There is a warning for each rule
+// that the record or one of its parts breaches, or that could not be decided.
 import {type Module, SqlCondition} from '#core'
 import {formatResultSentence} from '#core/rules'
 import {formatDay} from '#thai'
@@ -48,7 +49,8 @@ export const recordWarnings: NonNullable<Module['recordWarnings']> = async (deps
     const definition = reading.catalogue.rules.get(ruleId)
     const explanation =
       isUnfiltered && definition ? formatResultSentence(definition, rebuildEvaluationFromResult(row), lang) : sentence
-    // The sentence about missing facts begins with the outcome, which the warning has stated already.
+    // When data is missing, the explanation starts with the name of the rule's outcome. The warning already states that
+    // outcome, so this prefix is removed below.
     const repeated = `${t(`outcome.${outcomeName}`)} `
     return {
       text: textWith(explanation?.startsWith(repeated) ? explanation.slice(repeated.length) : explanation),

@@ -26,7 +26,7 @@ export type ComplianceYearData = {
 /** The count of the breaches that were open from `asOf` until the day before `endedOn`. */
 type BreachSpan = {asOf: Day; endedOn: Day | null; count: number | string}
 
-/** The number of lines in each list. */
+/** The maximum number of rows in each list on a fiscal year's compliance page. */
 export const maxYearListRows = 10
 
 /** Builds the compliance page of a fiscal year, from the results that the user may see. */

@@ -50,8 +50,8 @@ async function showYear(ctx: Ctx, deps: Deps): Promise<void> {
 }
 
 /**
- * Builds the view model of the user's figures for the year. The page shows `summary` and `ruleTables`, and the sums by
- * authority remain for API clients.
+ * Builds the view model of the year's compliance figures for the current user. The HTML page shows `summary` and
+ * `ruleTables`. The totals grouped by each rule's authority (`lines`) are kept for API clients.
  */
 function ownFiguresModel(figures: StatementFigures, {lang, t}: ResultViewContext) {
   const {total, olderOpen, olderPast} = sumStatementTotals(figures, t)

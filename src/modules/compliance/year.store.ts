@@ -6,12 +6,12 @@ import type {Day} from '#thai'
 import {nonRecordRemovalCauses} from './removal/removal.ts'
 import {excludeGoodPracticeCondition} from './result-list.store.ts'
 
-/** The number of results of a rule with an outcome. */
+/** How many results of one compliance rule have a given outcome, such as 'breached'. */
 export type YearlyRuleOutcomeCount = {ruleId: string; outcome: Outcome; missed: number | null; count: number}
 
 /**
- * A result within a year: `on` is the day on which it was found or ended; `resultId` is the current result, if there
- * still is one.
+ * A compliance result in the listing of one year. `on` is the date on which the result was found or ended. `resultId`
+ * is the ID of the current result, or null if there no longer is one.
  */
 export type YearlyRuleResultRow = {
   ruleId: string
@@ -27,8 +27,8 @@ export type RuleResultQuerySource = {from: RawBuilder<unknown>; where: Expressio
 export const currentResultSource: RuleResultQuerySource = {from: sql`rule_result`, where: []}
 
 /**
- * The source of current breaches. It uses the urgency index, where breaches come first, so that no other results are
- * read.
+ * Builds the FROM and WHERE parts of a query for current compliance breaches. It forces the urgency index, in which
+ * breaches sort first, so that no other results are read.
  */
 const currentBreachSource = (db: Reader): RuleResultQuerySource => ({
   from: sql`rule_result${sql.raw(forceIndexHint(db, 'rule_result_by_urgency'))}`,
@@ -38,13 +38,17 @@ const currentBreachSource = (db: Reader): RuleResultQuerySource => ({
 const pastResultTable = (db: Reader): RawBuilder<unknown> =>
   sql`rule_result_past as rule_result${sql.raw(forceIndexHint(db, 'rule_result_past_ended'))}`
 
-/** Results that were current on a day, and have changed or ended since. */
+/** A query source for the compliance results that applied on `day` but have since been replaced or removed. */
 export const resultsReplacedSince = (db: Reader, day: Day): RuleResultQuerySource => ({
   from: pastResultTable(db),
   where: [sql`rule_result.ended_on > ${day}`, sql`rule_result.as_of <= ${day}`],
 })
 
-/** The sources of the results that were current on a date. The date must not be before the first check. */
+/**
+ * Returns the tables and conditions to query for the compliance results as they stood on `day`. These are the current
+ * results that already existed then, plus the results replaced since. `day` must not be before the first compliance
+ * check.
+ */
 const currentOn = (db: Reader, day: Day, now: RuleResultQuerySource = currentResultSource): RuleResultQuerySource[] => [
   {from: now.from, where: [...now.where, sql`rule_result.as_of <= ${day}`]},
   resultsReplacedSince(db, day),
@@ -59,8 +63,8 @@ export const selectRetrospectiveResults = (day: Day): RuleResultQuerySource => (
 const breached: Expression<SqlBool> = sql`rule_result.outcome = 'breached' and ${excludeGoodPracticeCondition}`
 
 /**
- * The query sources for the breaches that began within a period. A breach can have several history rows, so only its
- * first row is selected. A row that was replaced on the day it was written is skipped.
+ * Returns the tables and filters that select the breaches that began between `from` and `to`. A breach can have several
+ * history rows, so only its first row is selected. A row that was replaced on the day it was written is skipped.
  */
 const begunWithin = (db: Reader, from: Day, to: Day): RuleResultQuerySource[] => {
   const now = currentBreachSource(db)
@@ -147,8 +151,8 @@ type ListOptions = {on: RawBuilder<unknown>; became: RawBuilder<unknown>; latest
 const none = sql`null`
 
 /**
- * Counts the results on a past date, from the stored history (`kept`) or from a separate check of that date
- * (`checked`).
+ * Counts the compliance results as of a past date. The source `kept` uses the results that were stored at the time.
+ * `checked` uses a retrospective check that was run for that date.
  */
 export const countResultsOnDate = (db: Reader, visible: Expression<SqlBool>, day: Day, source: 'kept' | 'checked') =>
   countFromSources(db, visible, source === 'kept' ? currentOn(db, day) : [selectRetrospectiveResults(day)])

@@ -14,7 +14,10 @@ type Source = 'standing' | 'kept' | 'checked' | 'none'
  */
 export type ResultHistoryCoverage = {firstOn: CheckState['firstOn']; days: readonly CheckedDayTable[]; today: Day}
 
-/** A fiscal year in the Buddhist Era, with the last date that its results cover and their source. */
+/**
+ * A fiscal year (Buddhist Era) for which compliance results are shown. `asOf` is the last date that the results cover.
+ * `source` says where they come from, such as the current results or the stored history.
+ */
 export type ComplianceYear = {year: number; asOf: Day; source: Source; checkedAt: string | null}
 
 /** The first year that can be asked for. */

@@ -18,7 +18,10 @@ import {type ControlFormPage, controlPrintViewName, formatLongThaiDate, paperOnl
 type ArchivedLeaf = ControlFormPage & {signature: string[]}
 type ArchivedModel = {title: string; back: string; leaves: [ArchivedLeaf, ...ArchivedLeaf[]]}
 
-/** Whether a form only refers to its scan, or has no answer in its table. */
+/**
+ * Whether a page of an internal control form is effectively blank. It either just tells the reader to see the scan, or
+ * has a table in which every answer is '-'.
+ */
 function hasNoContent({blocks: [first]}: ControlFormPage): boolean {
   if (first?.kind === 'table') return first.rows.length > 0 && first.rows.every(([, answer]) => answer?.text === '-')
   return first !== undefined && blockToPlainLines(first).includes(paperOnlyFormPlaceholder)
@@ -28,8 +31,9 @@ const describePaper = ({paperNumber, doneOn, signer}: PaperRecordTable): string 
   `ต้นฉบับ${paperNumber ? `ที่ ${paperNumber} ` : ''}ลงวันที่ ${formatLongThaiDate(doneOn)}${signer ? ` ลงนามโดย ${signer}` : ''}`
 
 /**
- * Responds with an unsigned cover sheet that links to the scans, if the requested edition was recorded from paper.
- * Programs still get the archived model. The caller has checked that the reader may see the record.
+ * If the requested edition of a form was entered from a paper original, responds with an unsigned cover sheet that
+ * links to the scans. JSON requests are not handled here, so API clients still get the document's stored data. The
+ * caller must already have checked that the user may see the record.
  * @returns whether a response was sent
  */
 export async function showScannedForm(
@@ -47,7 +51,8 @@ export async function showScannedForm(
     (await loadDocumentEdition(deps.db, name, id, shown.edition)).model,
   ) as ArchivedModel
   const entry = (await listPaperEntries(deps.db, {subject, id})).findLast(({doneOn}) => doneOn === shown.issuedOn)
-  // The secretary types only those parts of an agency's letter that go into the province's report.
+  // Detect an assessment that an agency sent as a paper letter. The secretary enters only the parts that the province's
+  // report needs, so only the scan has the full text.
   const isAgencyLetter = subject === assessmentSubject && entry && leaves[0].signature[0] === `(${entry.signer ?? ''})`
   if (!isAgencyLetter && !hasNoContent(leaves[0])) return false
 

@@ -106,7 +106,10 @@ export const buildControlComponentsForm = (
   ],
 })
 
-/** A row of the printed form ปค.5. `agency` is set in the province's merged form. */
+/**
+ * A row of the printed internal control evaluation (form ปค.5). `agency` is set only in the province's form, which
+ * combines the rows of all agencies.
+ */
 export type ControlFormRow = Omit<ControlRowTable, 'recordedAt' | 'recordedByName' | 'version'> & {agency?: string}
 
 export function buildControlEvaluationForm(

@@ -18,7 +18,7 @@ declare module '#core' {
  */
 type Recorded = {id: string; unitId: string; recordedAt: string; recordedByName: string; version: number}
 
-/** JSON: the lines under the signature. */
+/** `signature` holds the lines of text that are printed under the signature, as a JSON string. */
 type Signed = {signature: string | null}
 
 /** The texts of form ปค.4: the five components of internal control, and the conclusion. */

@@ -29,7 +29,10 @@ export async function readYearlyRecordBatch<T extends keyof Yearly>(
   return (await readBatch(rowsIn(db, table), 'id', which)) as Yearly[T][]
 }
 
-/** The day on which the governor first saw a report on each plan. The plan itself keeps only the last such day. */
+/**
+ * Maps each risk plan's ID to the date on which the governor first saw a report on it. The dates come from the approval
+ * requests, because the plan stores only the latest one.
+ */
 export async function loadFirstRiskReportDates(
   db: Reader,
   planIds: readonly string[],

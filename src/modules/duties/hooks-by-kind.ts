@@ -1,5 +1,5 @@
-// The hooks that customise a duty year for each duty implemented in this module. Duties implemented in other modules
-// have no hooks here; those modules add content to the year's page through their `panels`.
+// The custom behaviour of the three annual duties in this module: ethics, public disclosure and PMQA. Other modules'
+// duties have no hooks here. They add content to the duty's yearly page through `panels` instead.
 import type {DutyKind} from './duty.ts'
 import {ethicsHooks} from './ethics/ethics.work.ts'
 import type {DutyKindHooks} from './kind-hooks.ts'

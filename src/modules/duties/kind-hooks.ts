@@ -33,7 +33,8 @@ export type DutyKindHooks = {
   /** Builds the section shown above the evidence on an item's page. */
   item?(reading: DutyPageContext, item: DutyItemTable): Promise<DutyItemSection>
   /**
-   * Whether checklist items are currently answered in this duty's own form, which completes them with `finishDutyItem`.
+   * Returns true if this duty currently uses its own form for answering checklist items, instead of the standard form.
+   * That form must mark items as done by calling `finishDutyItem`.
    */
   ownAnswer?(db: Reader, duty: DutyTable): Promise<boolean>
   /** Lists the reasons, other than open items, why the year cannot be closed yet. */

@@ -62,8 +62,8 @@ export const findPmqaSubmission = (db: Reader, dutyId: string) =>
     .executeTakeFirst()
 
 /**
- * Loads the rule facts on a year's PMQA submission. The first submission counts for the deadline, even if the
- * assessment was amended later.
+ * Loads the dates that compliance rules need to check that a year's PMQA (management quality) assessment was submitted
+ * in time. The first submission counts, even if the assessment was amended later.
  */
 export async function loadPmqaComplianceFacts({endsOn, row}: Year, {db}: Deps) {
   if (row?.destroyedOn) return null

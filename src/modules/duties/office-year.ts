@@ -1,5 +1,5 @@
-// The compliance rule subjects for the office's fiscal year. Their facts come from the ethics, openness and PMQA
-// duties.
+// Defines the facts about an office's fiscal year that compliance rules check, such as the date on which its ethics
+// report was sent. They come from the ethics, openness and PMQA duties.
 
 import type {Reader} from '#core'
 import type {Subject} from '#core/rules'

@@ -95,8 +95,8 @@ async function loadLateItemsPage(ctx: Ctx, deps: Deps) {
 }
 
 /**
- * The maximum number of one duty's items that the calendar lists separately on one date. More are collapsed into one
- * line, if the user may open the duty year.
+ * A duty may have many items due on the same date. The calendar lists up to this many separately. A larger number is
+ * collapsed into one line, provided that the user may open the duty's page for that year.
  */
 const maxSeparateItems = 3
 

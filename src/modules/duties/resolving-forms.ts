@@ -18,7 +18,11 @@ type Year = {fiscalYear: number}
 
 const reopeningForm = ({id, destroyedOn}: DutyTable) => (destroyedOn ? null : `${dutyPath(id)}/reopening`)
 
-/** Wraps a form finder, so that it returns the form for opening or reopening the duty year if that year is not open. */
+/**
+ * `findForm` finds the form that fixes a compliance breach, but needs the duty's record for that fiscal year to be
+ * open. This wrapper returns the creation form instead if the record is missing, and the reopening form if it is
+ * closed.
+ */
 const inOpenYear =
   (
     kind: DutyKind,

@@ -20,13 +20,14 @@ import {agendaExclusionAbilities} from './resolution/agenda-exclusions.ts'
 declare module '#core' {
   interface Permissions {
     /**
-     * The actions on a docket. `count` allows the public statistics, and `tally` the exact statistics of the dockets
-     * that the user can read. `review` allows reading a docket that has an alert.
+     * The permissions for dockets (disciplinary case files). `count` lets a user see the public statistics. `tally`
+     * lets a user see exact statistics of the dockets that they can read. `review` lets a user read a docket that has
+     * an alert.
      */
     Docket: 'read' | 'review' | 'enter' | 'count' | 'tally' | 'reinstate' | 'inquire' | 'edit' | 'assign'
     /**
-     * The actions that a user can gain by being assigned to a docket. No assignment grants `assign`. It is in this type
-     * only because the access check looks up the same action name on both `Docket` and `DocketDuty`.
+     * The actions that a user can gain by being assigned to a docket. `assign` is the exception and is never gained
+     * this way. It is listed only because the access check tests each action on both `Docket` and `DocketDuty`.
      */
     DocketDuty: 'read' | 'inquire' | 'edit' | 'assign'
     /**
@@ -70,10 +71,11 @@ export const abilities: DefineAbilities = (define) => {
   for (const desk of caseManagerRoles)
     allow(['read', 'inquire', 'edit', 'assign'], docketSubject, {desk, unitId: {$in: provinces(desk)}})
   allow('read', docketSubject, {unitId: {$in: provincesWithDisciplinaryPower(define)}, state: {$ne: 'received'}})
-  // Only the governor may read a docket because of an alert. The chief auditor sees just the alert's date, and nothing
-  // if the docket concerns them.
+  // When a docket raises an alert, only the governor may open the docket to review it. The chief auditor sees just the
+  // alert's date, and nothing at all if the docket is about them.
   allow('review', docketSubject, {unitId: {$in: provinces('governor')}})
-  // A case manager can withdraw a docket without approval, so others must be able to inspect and reinstate it.
+  // A case manager can withdraw a docket without anyone's approval. As a safeguard, users with disciplinary authority
+  // and the fallback case manager may read and reinstate withdrawn dockets.
   const reviewing = [...provincesWithDisciplinaryPower(define), ...provinces(fallbackCaseManagerRole)]
   allow(['read', 'reinstate'], docketSubject, {unitId: {$in: reviewing}, state: 'withdrawn'})
   const inForce = {endedOn: null, restedOn: null, id: {$nin: tied(expiredDocketDutiesKey)}}
@@ -121,7 +123,8 @@ function approvalAbilities(define: Abilities): void {
   // appear in `barred`, and the `forbid` rule below overrides this permission.
   allow(approvalSubmitterPermissions, 'Decision', {matter, proposedBy: define.actor.accountId})
   if (has('front-office')) forbid(['follow', 'record'], 'DecisionStep', {matter, decisionId: {$nin: ownDecisions}})
-  // Unlike other approval requests, these do not stay accessible to a past signer who no longer holds the office.
+  // A signer normally keeps access to an approval request after leaving office. For requests about complaints and
+  // disciplinary cases, access ends with the office.
   const otherOffices = {
     matter,
     office: {$nin: approverOffices.filter((office) => provincesWithDisciplinaryPower(define, office).length > 0)},

@@ -33,7 +33,8 @@ const queryAccessRows = cachedQuery((db: Reader, {accountId, officialId, ownDesk
   // Also include recently closed approval requests. Otherwise a user would lose access the moment a request closes, for
   // example on recording its signature, and could not see the outcome.
   const justEnded = ownDecisions.orderBy('decision.closedAt', 'desc').limit(sql.lit(maxRecentlyEnded))
-  // Join on the request's subject, because a step does not yet store the ID of a request that is still being submitted.
+  // Find each step's approval requests through `decision.subjectId`. The step's own reference cannot be used, because
+  // it is not yet set while a request is being submitted.
   const approvalRequests = steps
     .innerJoin('decision', (on) =>
       on.on('decision.subject', '=', 'DocketStep').onRef('decision.subjectId', '=', 'docketStep.id'),

@@ -1,5 +1,5 @@
-// The per-user lists of docket assignments and approval requests from which permissions are built. Code that changes
-// one of these lists must refresh the permissions.
+// Names the lists from which a user's permissions on disciplinary cases are built, such as their case assignments and
+// approval requests. Code that changes the contents of such a list must refresh the permissions.
 
 import type {ActorAccessListLoader, ActorLinks} from '#core'
 import {selectUserDocketAccessLists} from './actor-links.store.ts'
@@ -13,14 +13,19 @@ declare module '#core' {
   }
 }
 
-/** The key of the list of assignment types that the user holds in any docket. */
+/**
+ * The key in `ActorLinks` that lists the types of assignment, such as investigator, that the user has in any docket.
+ */
 export const docketAssignmentTypesKey = 'integrity.duties'
-/** The key of the list of the user's expired assignments that the nightly job has not yet ended. */
+/**
+ * The `ActorLinks` key for the user's docket assignments that have expired, but that the nightly job has not ended yet.
+ */
 export const expiredDocketDutiesKey = 'integrity.lapsed-duties'
 /**
- * The key of the list of pending and recently closed approval requests in the dockets that the user manages.
- * `deniedRequestsKey`, below, is the key of the requests that the user must not see: those in dockets from which the
- * user is excluded, and those that the user submitted in a docket no longer assigned to them.
+ * The keys of two lists of approval request IDs in `ActorLinks`. `managedDocketApprovalRequestsKey` lists the pending
+ * and recently closed requests in dockets that the user manages. `deniedRequestsKey` lists the requests that the user
+ * must not see. These are all requests in dockets from which the user is barred, and the user's own requests in dockets
+ * no longer assigned to them.
  */
 export const managedDocketApprovalRequestsKey = 'integrity.kept-papers'
 export const deniedRequestsKey = 'integrity.barred-papers'

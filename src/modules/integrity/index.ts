@@ -131,8 +131,8 @@ export const integrity: Module = {
   ],
   healthChecks: {cases: docketReadersHealthCheck},
   async start({db}) {
-    // Earlier releases had no fallback case manager (the chief auditor). Schedule the job that refreshes docket access,
-    // so that each older docket is either opened to the chief auditor or barred to them.
+    // The chief auditor is now the fallback case manager, but was not in earlier releases. Schedule a job that decides,
+    // for each older docket, whether the chief auditor gets access or is barred.
     if (await hasUnmanagedOrWithdrawnDockets(db))
       await scheduleJob(db, {kind: 'integrity.guard', slot: 'integrity.guard'})
   },

@@ -55,7 +55,7 @@ export const docketStepKinds: readonly StepKind[] = [
   accusedLeftStep,
   accusedDiedStep,
 
-  // Resolution by the sub-commission.
+  // Steps that refer the case to the civil service sub-commission and record its resolution.
   sentToCommitteeStep,
   committeeAnsweredStep,
   resolutionRecordedStep,

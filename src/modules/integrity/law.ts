@@ -66,8 +66,8 @@ export const disciplineParameters = {
 export type DisciplineParameterName = keyof typeof disciplineParameters
 
 /**
- * Maps each deadline whose due date a rule calculates (`dueOn`) to that rule. For other deadlines, the rule supplies
- * only the length of the period.
+ * Maps the name of a docket deadline to the legal rule that calculates its due date (`dueOn`). A deadline that is not
+ * listed here takes only the length of its period from a rule.
  */
 const clockRules = {
   tellComplainant: disciplineParameters.tellComplainantDays.rule,

@@ -10,8 +10,9 @@ import {buildFieldError} from '#web/fields'
 export type IntegrityRecordChange<R, S extends Subject> = {action: Action<S>; isOpen(row: R): boolean}
 
 /**
- * The changes available for one record type. A change's message keys are under `<words>.form.<name>`, and its form is
- * at `<address>/<name>`.
+ * Describes the forms that can change one type of record. `all` lists them by name. `words` is the prefix of their
+ * translation keys, as in `<words>.form.<name>`. `address` returns a record's URL, and each form is at
+ * `<address>/<name>`.
  */
 type Changes<R, S extends Subject> = {
   subject: S
@@ -32,7 +33,7 @@ export const listAvailableChangeLinks = <R extends {id: string}, S extends Subje
     .map(([name]) => ({name, label: t(`${words}.form.${name}.title`), href: `${address(row.id)}/${name}`}))
 
 /**
- * Returns the row if the change is still available for it.
+ * Checks that the record's current state still allows this change, and returns the record.
  * @throws Refusal conflict otherwise.
  */
 export function requireRowOpenForChange<R>({isOpen}: {isOpen(row: R): boolean}, row: R): R {
@@ -52,6 +53,6 @@ export function validatePastActionDate(
   return earliest && day < earliest ? [buildFieldError(field, 'gift.problem.tooEarly', {day: earliest})] : []
 }
 
-/** Builds the labelled rows of the `facts` partial, omitting empty values. */
+/** Converts a record's values to label-and-value rows for the `facts` template. Empty values get no row. */
 export const buildLabelledFieldRows = (keyPrefix: string, values: Record<string, string | null>, t: Translate) =>
   Object.entries(values).flatMap(([name, value]) => (value ? [fact(t(`${keyPrefix}.field.${name}`), value)] : []))

@@ -28,8 +28,8 @@ export const getServingOfficialId = ({actor, tied}: Pick<Abilities, 'actor' | 't
   tied(outOfService).length > 0 ? null : actor.officialId
 
 /**
- * Builds a permission condition that excludes the scored appraisals, segments and indicators of units from which the
- * user has moved.
+ * Builds a permission condition that ends a superior's access to scored appraisals once the superior has moved to
+ * another unit. It also covers the parts (segments) and indicators of those appraisals.
  */
 export const excludeFormerUnitRecords = (tied: Abilities['tied']): Record<string, {$nin: string[]}> =>
   tied(leftBehind).length > 0 ? {id: {$nin: [...tied(leftBehind)]}} : {}

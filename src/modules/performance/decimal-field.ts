@@ -6,8 +6,8 @@ import {formatDecimal, readDecimal} from './decimal.ts'
 type Limits = {places: number; min?: number; max?: number}
 
 /**
- * A schema that parses a decimal into an integer count of its last decimal place (1.25 with two places is 125), or null
- * if the field is empty. `min` and `max` use the same unit.
+ * A schema that parses a decimal number into a scaled integer: with two `places`, 1.25 becomes 125. An empty field
+ * gives null. `min` and `max` are scaled in the same way.
  */
 export const optionalDecimal = ({places, min = -Infinity, max = Infinity}: Limits) =>
   z.preprocess(
@@ -25,7 +25,9 @@ export const optionalDecimal = ({places, min = -Infinity, max = Infinity}: Limit
     }),
   )
 
-/** A schema for a required decimal, parsed into an integer count of its last decimal place. */
+/**
+ * A schema that parses a required decimal number into a scaled integer. With two decimal places, '12.34' becomes 1234.
+ */
 export const requiredDecimal = (limits: Limits) =>
   optionalDecimal(limits).transform((units, context) => {
     if (units !== null) return units

@@ -8,9 +8,9 @@ export const indicatorValueDecimalPlaces = 4
 
 /** A weight of 100 %. */
 export const hundredPercentWeight = 10_000
-/** The stored score that represents one point on a scale. */
+/** Scores are stored as integers, multiplied by this factor. For example, 3.5 points is stored as 350,000. */
 export const scoreUnitsPerPoint = 100_000
-/** The stored integer that represents an indicator value of 1. */
+/** Indicator values are multiplied by this factor and stored as integers. For example, 1.5 is stored as 15000. */
 export const indicatorValueScale = 10_000
 
 /**
@@ -19,7 +19,9 @@ export const indicatorValueScale = 10_000
  */
 const maxDigits = 11
 
-/** Whether a calculated value is no larger than one that could be typed. */
+/**
+ * Whether a calculated indicator value fits within `maxDigits`, the same limit that applies to values that users enter.
+ */
 export const isStorableIndicatorValue = (value: number): boolean =>
   Math.abs(value) < 10 ** (maxDigits + indicatorValueDecimalPlaces)
 

@@ -127,8 +127,8 @@ export const performance: Module = {
       combineTaskAudiences(audienceWithPermission('read', 'Agreement'), allOfficialsAudience),
       agreementTasks,
     ),
-    // Year-end score approval covers only agencies. Officials without a role report only on their personal agreements,
-    // so they get none of these tasks.
+    // These tasks concern the approval of agencies' year-end scores, so they require a role. An official without a role
+    // also has the `report` permission, but only for their personal agreement.
     defineTaskSource(
       ({actor, ability}) => actor.grants.length > 0 && canSome(ability, 'report', 'Agreement'),
       closingTasks,

@@ -17,7 +17,10 @@ import {paperScoresPath} from './paper-scores/paper-scores.ts'
 import {releaseDatePath, roundPath, roundSubject} from './round/round.ts'
 import type {AgreementTable} from './tables.ts'
 
-/** Selects agreements with any one of their indicators, and the entry that recorded their signing on paper. */
+/**
+ * Selects performance agreements with two extra columns that show their progress. `indicatorId` is set if the agreement
+ * has at least one indicator. `paperEntryId` is set if it was recorded as signed on paper.
+ */
 const agreementsWithProgress = (db: Reader) =>
   db
     .selectFrom('agreement')
@@ -127,8 +130,8 @@ export async function findFormToFixAppraisalRoundBreach(
 }
 
 /**
- * Finds the form that reopens an appraisal for scoring, to fix a rule breach in its score or rating. Returns null for
- * other breaches, because the period and weights are set by the round's announcement.
+ * Finds the form that reopens an appraisal whose score or rating breaks a compliance rule. Returns null if the breach
+ * is about the period or the weights. Those come from the round's announcement, and cannot be changed on one appraisal.
  */
 export async function findFormToFixAppraisalBreach(
   id: string,

@@ -8,8 +8,9 @@ import {listSuperiorsOnDate} from './appraisal/superiors.ts'
 import {listOpenAppraisalRounds} from './round/round.store.ts'
 
 /**
- * Lists the appraisal segments that an appraiser has not scored. If the appraiser has left, a higher superior may have
- * received them automatically. Those segments are included, so that they can still be handed over to a successor.
+ * Lists the appraisal segments (parts of officials' appraisals) that an appraiser has yet to score. When an appraiser
+ * leaves, their segments may pass automatically to a higher superior. Those are listed too, so that they can still be
+ * handed over to a successor.
  */
 export async function listUnscoredAppraisalSegmentsOfAssessor(db: Reader, officialId: string, today: Day) {
   const open = selectAppraisalsWithNames(db)
@@ -86,7 +87,8 @@ export const listOpenAgreementsOfOfficial = (db: Reader, officialId: string, day
   openAgreements(db, day).where('agreement.officialId', '=', officialId).execute()
 
 /**
- * Lists the indicators that an official owns in unfinished agreements, including those assigned only in an open change.
+ * Lists the indicators for which an official is responsible in unfinished performance agreements. It includes
+ * indicators assigned to them only in an amendment that is not yet fully signed.
  */
 export async function listOpenIndicatorsOfOwner(db: Reader, officialId: string) {
   const stored = await db

@@ -3,8 +3,8 @@ import type {Column} from '#lib/tables'
 import {listExportedHeadings} from '#services/imports'
 
 /**
- * The import column for an appraisal's total score. The two part scores are not imported, because offices write them
- * either out of 100 or out of their weight.
+ * The import column for an appraisal's total score. The separate scores for results and behaviour are not imported,
+ * because their scale is ambiguous. For a part weighted at 70 %, some offices score out of 100 and others out of 70.
  */
 export const scoreColumn: Column = {
   field: 'score',

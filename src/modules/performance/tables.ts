@@ -12,8 +12,8 @@ declare module '#core' {
     agreementChange: AgreementChangeTable
     agreementImport: AgreementImportTable
     /**
-     * The weight requested when an indicator was cascaded to a lower agreement. The requested targets are those of the
-     * parent indicator.
+     * Records that an indicator (`parentId`) was passed down to a subordinate's agreement, and the weight requested for
+     * it there. Targets are not stored, because they are the parent indicator's.
      */
     askedIndicator: {agreementId: string; parentId: string; weight: number}
   }
@@ -29,8 +29,8 @@ export type AgreementState = 'draft' | 'proposed' | 'half-signed' | 'signed' | '
 
 /**
  * A performance agreement. `officialId` is the official who makes it, or null if a unit's head makes it for the unit.
- * `scale` and `periods` (months, as JSON) are kept even if the framework changes. `edition` increases with every change
- * that both parties sign.
+ * It stores its own scoring `scale` and `periods` (months, as JSON), so later changes to its performance framework do
+ * not affect them. `edition` increases with every change that both parties sign.
  */
 export type AgreementTable = Recorded & {
   id: string
@@ -85,10 +85,10 @@ export type IndicatorTable = Recorded & {
 export type RollUpMethod = 'sum' | 'mean' | 'weighted'
 
 /**
- * For a yes-or-no indicator `value` is 1 or 0 (in ten-thousandths). Without data `value` is null, and `score` is the
- * lowest of the scale. `rollUp`: how the value was taken from the reports of lower agreements; null if it was typed.
- * A result that is not due yet has neither value nor score. `value` and `score` are as the agency reported them. If HR
- * has assessed another value, `assessedValue` and `assessedScore` count in their place.
+ * An indicator's result for one period. `value` (in ten-thousandths) and `score` are as the agency reported them; yes
+ * counts as 1 and no as 0. If HR assessed another value, `assessedValue` and `assessedScore` count instead. With no
+ * data, `value` is null and `score` is the scale's lowest. Both are null if the result is not due yet. `rollUp` is how
+ * the value was combined from lower-level agreements' reports, or null if it was typed.
  */
 export type IndicatorResultTable = Recorded & {
   id: string
@@ -108,9 +108,10 @@ export type IndicatorResultTable = Recorded & {
 }
 
 /**
- * The report on one period. The row exists from the day the agreement is signed, and `sentOn` is null until the report
- * is sent. A sent report keeps the indicators and scale of that time (`progress`, as JSON), whatever is agreed later.
- * `returnReason` is set from when HR returns it until it is sent again.
+ * A progress report on one period of a performance agreement. The row is created when the agreement is signed, with
+ * `sentOn` null until the report is sent. Sending saves the scale and the indicators (`progress`, as JSON), so later
+ * changes to the agreement do not affect the report. `returnReason` is set when HR returns the report, and cleared when
+ * it is resent.
  */
 export type AgreementReportTable = Recorded & {
   id: string

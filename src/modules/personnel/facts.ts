@@ -136,9 +136,10 @@ async function buildRuleRecords(deps: Deps, stored: RowOfToday[], on: Day | null
 }
 
 /**
- * Builds an official's rule facts. A null date means that the event has not happened, and a null position type or level
- * that there is none (rules.md 2, null). Unknown facts are omitted: whether an absence is excused, a national ID whose
- * key is lost, and the number of evaluations on a past date.
+ * Builds the data about an official that compliance rules check. Null means 'none': the event has not happened, or the
+ * official has no position type or level (rules.md 2, null). An unknown value is omitted instead. This can apply to
+ * whether an absence is excused, to a national ID whose encryption key is lost, and to the number of probation
+ * evaluations on a past date.
  */
 const buildRuleRecord = (row: Row, keys: Deps['keys']): RuleRecord => ({
   id: row.id,
@@ -184,7 +185,7 @@ function listFactChangeDates(db: Reader, after: Day, ids: string[] | null) {
     .execute()
 }
 
-/** Officials as the subject of rules of law. */
+/** Defines how officials' records are loaded and checked against the compliance rules. */
 export const officialRuleSubject: RuleSubject = {
   subject: officialSubjectDefinition,
   record: 'Official',

@@ -2,7 +2,10 @@
 import type {Translate} from '#core'
 import type {Fields} from '#web'
 
-/** The choice between a change and the correction of a mistake, each with its help. */
+/**
+ * Builds the two options that ask whether an edit is a real change or corrects a mistake. Their labels and help texts
+ * come from the message prefix `messages`.
+ */
 export const changeOrCorrectionOptions = (messages: string) => (t: Translate) =>
   ['change', 'correction'].map((value) => ({
     value,

@@ -283,7 +283,8 @@ export const personnel: Module = {
   tasks: taskSources,
   listeners: [
     {listen: writeBuckets},
-    // Must run before the listener that ends roles, because it recognises oversight officers by their roles.
+    // `alertOverseerChanges` identifies oversight officers by their roles. It must therefore run before
+    // `endRolesOnOfficialEvents`, which may revoke those roles.
     {hears: ['Official', 'Position'], listen: alertOverseerChanges},
     {hears: ['Official', 'Order'], listen: restoreRoles},
     {hears: ['Official'], listen: endRolesOnOfficialEvents},

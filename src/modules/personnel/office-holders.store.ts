@@ -50,7 +50,8 @@ export async function listOfficeHoldersFromRegister(db: Reader, sought: OfficeHo
   )
   const chiefsUnit = units.find(({kind}) => kind === 'provincial-office')?.id ?? unit.provinceId
   const found: OfficeHolder[] = []
-  // the head of a group comes before the head of its office
+  // Start with the innermost unit, so that a work group's head is listed before the head of the office that contains
+  // it.
   for (const each of units.toReversed()) {
     const over = office === 'unit-head' ? each.id : office === 'head-of-office' ? chiefsUnit : unit.provinceId
     for (const day of new Set([to, from]))
@@ -84,9 +85,11 @@ async function findHoldersByPosition(db: Reader, office: Office, unit: Directory
   const ever = postings.filter((row) => rank(row) > 0).map(({officialId}) => officialId)
   const there = (await servingOn(db, ever, day)).filter((row) => row.unitId === unit.id && rank(row) > 0)
   const highest = Math.max(...there.map(rank))
-  // A file's first posting has no start date, so only `positionSince` shows that the official arrived after `day`.
+  // Exclude officials who took up the position after `day`. This needs `positionSince`, because the first posting in a
+  // personnel file has no start date.
   const holding = there.filter((row) => rank(row) === highest && (row.positionSince ?? day) <= day)
-  // A province has only one governor, even if the predecessor's departure has not been recorded yet.
+  // Two people can appear to be governor if the predecessor's departure has not been recorded yet. A province has only
+  // one governor, so keep the one who started later.
   const isSucceeded = ({positionSince: since}: (typeof there)[number]) =>
     office === 'governor' && holding.some((other) => since && (other.positionSince ?? '') > since)
   return holding.filter((row) => !isSucceeded(row)).map((row) => ({officialId: row.id, name: fullName(row)}))
@@ -110,8 +113,8 @@ async function servingOn(db: Reader, ids: string[], day: Day) {
 }
 
 /**
- * Finds the people who act in an office under an order but have no mandate record, which is created only for people
- * with an account.
+ * Finds the people whom a personnel order authorises to act for an office holder, but who have no mandate record.
+ * Mandates are created only for people with an account.
  */
 async function findHoldersByOrder(
   db: Reader,

@@ -52,8 +52,8 @@ const official: RecordKind = {
 }
 
 /**
- * Documents in a file may show anything in it, so only those who may read the whole file may open them, and each time
- * is recorded.
+ * The record type for documents attached to a personnel file. A document could reveal any detail of the file, so only
+ * users who may read the whole file may open one. Every access is logged.
  */
 const documents: RecordKind = {
   label: 'official.document.record',
@@ -64,7 +64,10 @@ const documents: RecordKind = {
   confidential: true,
 }
 
-/** The record of who looked at a file. Its owner may read it, and those who may read the whole file. */
+/**
+ * The log of who viewed an official's personnel file. It can be read by that official and by users who may read the
+ * whole file.
+ */
 const file: RecordKind = {
   label: 'official.file.record',
   readable: documents.readable,

@@ -16,7 +16,8 @@ export const rebuildPersonnelSearchKeys: JobRunner = async (deps, run) => {
   const officials = await rebuildDerivedKeys(deps, run, 'official', keysOfOfficial, updateOfficialRows)
   const positions = await rebuildDerivedKeys(deps, run, 'position', derivePositionColumns)
   const numbers = await listPositionNumbersWithCommas(deps.db)
-  // Earlier releases treated position number 9,001 as different from 9001, which left its holder unlinked.
+  // Link officials to their positions again where the position number contains a comma. Earlier releases treated
+  // '9,001' and '9001' as different numbers, and so missed these links.
   if (numbers.length > 0 && !run.signal.aborted)
     await transact(deps, run.caller, async (tx) => {
       await linkPositionHolders(tx.db, numbers)

@@ -47,7 +47,10 @@ export const listPendingCorrectionRequests = (db: Reader, ability: Ability) =>
 export const listPendingCertificateRequests = (db: Reader, ability: Ability) =>
   certificates(db, answerableBy(ability, 'certificate'))
 
-/** Builds the audit event that marks all answers to an official's requests so far as read. */
+/**
+ * Builds the audit event which records that an official has read HR's answers to their requests. Every answer given
+ * before this event counts as read.
+ */
 export const buildHrAnswersReadEvent = (officialId: string) => ({
   type: 'personnel.official.answers-read',
   subject: officialFileViewSubject,
@@ -82,7 +85,9 @@ const hasAnswers = createRowPrecheck((db, since) =>
   answered(db, 'correctionRequest', since).union(answered(db, 'certificate', since)),
 )
 
-/** The number of recent answers that an official has not seen. */
+/**
+ * Counts HR's recent answers to an official's correction and certificate requests that the official has not yet seen.
+ */
 export async function countUnreadHrAnswers(db: Reader, officialId: string, now: string): Promise<number> {
   // Count back from the real time, because timestamps ignore an overridden 'today'.
   const since = addDays(now.slice(0, 10), -correctionAnswerNoticeDays)

@@ -1,4 +1,4 @@
-// Resolves the grants whose scope is a unit.
+// Works out which units a user can access through a role that was granted over a unit.
 
 import {cachedQuery, grantProvinceKey, type Reader, type ResolveScope} from '#core'
 import {listUnitsInRoleScope} from '#services/accounts'
@@ -7,7 +7,10 @@ const provincesOf = cachedQuery((db: Reader, {roots}: {roots: readonly string[]}
   db.selectFrom('unit').select(['id', 'provinceId']).where('id', 'in', roots),
 )
 
-/** The units and the province of each grant. Takes two queries, however many grants there are. */
+/**
+ * Finds the units that each role grant covers, and the province that they belong to. Uses two queries, however many
+ * grants there are.
+ */
 const unit: ResolveScope = async (db, grants) => {
   const roots = [...new Set(grants.flatMap((grant) => grant.scopeId ?? []))]
   if (roots.length === 0) return new Map()

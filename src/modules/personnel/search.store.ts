@@ -21,10 +21,13 @@ import {positionPath} from './position/position.ts'
 import {findSimilarlyNamedOfficials} from './similar-names.store.ts'
 import {unitSearchSource} from './unit/unit-search.ts'
 
-/** Up to this many units, officials are searched directly instead of through the search buckets. */
+/** If a search covers at most this many units, their officials are scanned directly without using the search index. */
 const maxUnitsForDirectSearch = 3
 
-/** Forms of address, which no record stores. */
+/**
+ * Matches a form of address before a name in a search, such as คุณ (Khun) or Dr. It must be stripped, because stored
+ * names do not include it.
+ */
 const honorificPattern = /^(?:คุณหมอ|คุณครู|คุณ|ท่าน|พี่|น้อง|ลุง|ป้า|น้า|หมอ|(?:ดร|ผอ|นพ|พญ|mrs|mr|ms|dr)\.?|khun)/
 /**
  * Forms of address that also occur in position titles. The search treats them as forms of address only when they are
@@ -69,8 +72,9 @@ async function searchOfficials(db: Reader, ability: Ability, {after, limit, ...q
   const knowsFormer = visible(ability, 'read', 'Official', 'official', 'formerNames')
   const has = (word: string) =>
     sql<SqlBool>`instr(official.search_text, ${word}) > 0 and (${matchesCurrentOfficialText(word)} or ${knowsFormer})`
-  // After a form of address, match only the start of a first name: 'คุณกนก' finds กนก, but 'คุณภาพ' (quality) must not
-  // find every text containing ภาพ.
+  // If a search word begins with an honorific such as คุณ (Khun), also try the rest of the word, but only as the start
+  // of a first name. So 'คุณกนก' finds the person กนก, while the ordinary word 'คุณภาพ' (quality) does not find every
+  // text containing ภาพ.
   const hasOrIsCalled = (word: string) => {
     const name = stripHonorific(word)
     if (name === word) return has(word)

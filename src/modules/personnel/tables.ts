@@ -51,8 +51,8 @@ export type UnitStateTable = {
 }
 
 /**
- * The official as of today. The row is written in the same transaction as the dated rows it is made from. Salary in
- * satang a month.
+ * An official's current data. It is derived from the dated history tables, and is updated in the same transaction as
+ * they are. The salary is monthly and in satang.
  */
 export type OfficialTable = {
   id: string
@@ -100,8 +100,8 @@ export type OfficialTable = {
 }
 
 /**
- * Former values of probation, absence and its disciplinary case, with the day until which they applied. The present
- * ones are in the official's own row.
+ * The earlier values of an official's probation and absence fields, including the date on which a disciplinary case
+ * about the absence was opened. They applied until `untilDay`. The current values are in the official's own row.
  */
 export type ProbationAndAbsenceHistoryTable = Pick<
   OfficialTable,
@@ -142,7 +142,10 @@ export type OfficialHistoryRow = {
   pending: number
   recordedAt: string
   supersededAt: string | null
-  /** For a posting or salary, the backdated order entry that caused this row to be rewritten. */
+  /**
+   * Set if this posting or salary row was rewritten because an order was backdated to before it. Holds the ID of the
+   * official's entry in that order.
+   */
   lineId?: string | null
 }
 
@@ -161,8 +164,8 @@ export type PostingColumns = {
 }
 
 /**
- * One version of an entry (see `entry/entry-kind.ts`). Corrections keep the `entryId`, and each is a new row with the
- * next `version`. `details` is JSON with the fields of its kind; amounts are in satang.
+ * One version of an entry in a personnel file (see `entry/entry-kind.ts`). A correction adds a row with the same
+ * `entryId` and the next `version`. `details` holds the fields of that type of entry as JSON, with amounts in satang.
  */
 export type EntryTable = {
   id: string
@@ -174,7 +177,7 @@ export type EntryTable = {
   validTo: string | null
   details: string
   deed: string
-  /** The reason for a correction, an end or a removal. */
+  /** Why this personnel file entry was corrected, ended or removed. */
   reason: string | null
   recordedAt: string
   recordedByName: string

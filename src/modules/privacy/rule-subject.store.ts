@@ -18,7 +18,8 @@ function loadRowBatch<T extends 'dataRequest' | 'dataBreach'>(db: Reader, table:
   const all = asUntypedDatabase(db)
     .selectFrom(table as 'any')
     .selectAll()
-    // Destroyed breaches are skipped, because the rules would misjudge them without the erased reason for a delay.
+    // Skip data breach records whose content has been destroyed. Any reason given for a delay was erased too, so the
+    // compliance rules would judge them wrongly.
     .$if(table === 'dataBreach', (rows) => rows.where('destroyedOn', 'is', null))
     .$if(table === 'dataRequest', (rows) => rows.where('state', '!=', 'withdrawn'))
   return readBatch(all, 'id', which) as unknown as Promise<RowOf<T>[]>

@@ -42,7 +42,10 @@ function reportCorrectionForm(row: AssessmentProgress): FormToFixBreach {
     : null
 }
 
-/** Finds the next step towards a conclusion, or the form that corrects a completed assessment. */
+/**
+ * Finds the page where the user takes the next step to finish a quality assessment, such as starting or scoring it. For
+ * a completed assessment, returns the form that corrects its report.
+ */
 function conclusionForm(row: AssessmentProgress, {deps, caller}: FormToFixBreachContext): FormToFixBreach {
   const path = assessmentPath(row.id)
   if (isAssessmentCompleted(row)) return reportCorrectionForm(row)
@@ -85,7 +88,8 @@ export async function findFormToFixQualityReportBreach(
     year,
   )
   if (reported && isReportedOnPaper(reported)) return datesPath(reported.id)
-  // A signature cannot be withdrawn once the report has been sent on, or while the report is being amended.
+  // Offer the form that corrects the signature on the assessment report. Offer nothing if the report has been forwarded
+  // or is being amended, because the signature cannot be withdrawn then.
   if (reported)
     return reported.sentOn || !canAmendAssessment(reported)
       ? null
@@ -124,8 +128,9 @@ export async function findFormToFixExternalAssessmentBreach(
 }
 
 /**
- * Finds the form that deals with the first ineligible assessor. If all are eligible, the team lacks a member or a
- * Certified Internal Auditor (CIA), so the form adds an assessor.
+ * Finds the form for fixing an assessor team that fails a compliance rule. If an assessor is ineligible, the form is
+ * about the first such assessor. Otherwise the team is too small or lacks a Certified Internal Auditor (CIA), so the
+ * form adds an assessor.
  */
 async function teamForm(
   row: AssessmentProgress,

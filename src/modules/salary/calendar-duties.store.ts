@@ -47,8 +47,8 @@ export const calendarDuties = [
       th: 'การออกคำสั่งเลื่อนค่าตอบแทน',
       en: 'order of wage increases',
     }),
-    // The duty applies only once a round has begun, because nothing else shows that the province itself orders
-    // government employees' increases.
+    // Require a wage increase order for government employees only in a year for which a salary round was started.
+    // Nothing else tells Mukda that the province is the one that orders these increases.
     facts: ({row}) => (row ? {countsFrom: row.effectiveOn, doneOn: row.orderedOn} : null),
     task: 'calendarDuty.task.wages',
   }),

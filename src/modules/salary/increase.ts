@@ -25,8 +25,8 @@ export function calculateIncrease({salary, base, ceiling}: IncreaseBasis, percen
 }
 
 /**
- * Returns `percent` (in hundredths) of an amount. The result is rounded down, so that a budget never exceeds its
- * percentage.
+ * Returns a percentage of an amount. `percent` is in hundredths of a percent, so 300 means 3%. The result is rounded
+ * down, so that a budget never exceeds its percentage.
  */
 export const percentOfAmount = (amount: number, percent: number): number =>
   Math.floor((amount * percent) / hundredPercent)

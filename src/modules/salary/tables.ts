@@ -12,7 +12,10 @@ declare module '#core' {
 
 type Recorded = {recordedAt: string; recordedByName: string; version: number}
 
-/** The bases and ceilings that HR confirmed, from a day until the next table. `table/salary-table.ts` reads its JSON. */
+/**
+ * A salary table confirmed by HR. It holds the maximum salaries, and the base amounts from which increases are
+ * calculated. It applies from `validFrom` until the next table starts. `table/salary-table.ts` parses its JSON columns.
+ */
 export type SalaryTableTable = Recorded & {
   id: string
   unitId: string
@@ -39,7 +42,10 @@ export type SalaryRoundTable = Recorded & {
   limitsWrittenOn: Day | null
   leaveTimesLimit: number | null
   lateTimesLimit: number | null
-  /** 1 if HR has declared that positions with no recorded administration belong to the provincial administration. */
+  /**
+   * A position belongs to either the central or the provincial administration. This is 1 if HR has declared that
+   * positions for which this is not recorded are provincial.
+   */
   postsDeclared: number
   /** 1 if HR has declared that there are no penalties or criminal sentences other than those recorded. */
   conductDeclared: number
@@ -51,11 +57,17 @@ export type SalaryRoundTable = Recorded & {
   orderedOn: Day | null
   publishedOn: Day | null
   sentToPayerOn: Day | null
-  /** The ids of the orders that were in an earlier list for the payer, as JSON. Their arrears are not listed again. */
+  /**
+   * The IDs of the salary orders already reported to the paying office, as JSON. Later lists for that office leave out
+   * the arrears from these orders.
+   */
   sentOrders?: Json<string[]> | null
 }
 
-/** The people of one parent department, who share a budget. Percentages are in hundredths; `rates` is JSON. */
+/**
+ * A budget pool in a salary round: the officials of one parent department, whose increases share a budget. Percentages
+ * are stored in hundredths, so 300 means 3%. `rates` is JSON.
+ */
 export type SalaryPoolTable = {
   id: string
   roundId: string
@@ -90,12 +102,14 @@ export type SalaryLineTable = {
   edition: number
   state: LineState
   /**
-   * Both are JSON. `recorded` is the latest snapshot of the official's records, and `answers` holds HR's answers for
-   * missing facts.
+   * The inputs for deciding whether the official is eligible for a salary increase, both as JSON. `recorded` is the
+   * latest snapshot of the official's records. `answers` holds what HR entered where those records lack information.
    */
   recorded: string
   answers: string
-  /** The columns from `verdict` to `retires` are derived from `recorded` and `answers`. */
+  /**
+   * This column and the following ones, down to `retires`, are calculated from the `recorded` and `answers` columns.
+   */
   verdict: EligibilityVerdict
   reasons: Json<string[]>
   payroll: number
@@ -107,7 +121,10 @@ export type SalaryLineTable = {
   retires: number
   ownPercent: number | null
   remark: string | null
-  /** The result, once it is in an order. */
+  /**
+   * The columns from `percent` to `specialPay` hold the official's salary increase. They are set once the increase is
+   * included in an order.
+   */
   percent: number | null
   calculated: number | null
   raised: number | null

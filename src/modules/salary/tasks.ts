@@ -7,9 +7,9 @@ import {amendmentsPath, isEmployeeRound, roundPath} from './round/round.ts'
 import type {SalaryRoundTable} from './tables.ts'
 
 /**
- * Finds the form for HR's next task in a salary round, using only the round and its orders. No form is returned for an
- * open round, because its next task depends on each official's data. Linking to one order is enough, because that
- * order's form processes the round's other orders too.
+ * Returns the URL of the form for HR's next task in a salary round. An open round gets no URL, because its next task
+ * depends on each official's data, which is not loaded here. If several orders are waiting, the URL is that of one
+ * order, whose form also processes the others.
  */
 async function nextForm(db: Reader, ability: Ability, {id, state}: SalaryRoundTable): Promise<Pick<Task, 'form'>> {
   if (state === 'open') return {}

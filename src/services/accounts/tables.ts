@@ -74,8 +74,8 @@ export type RoleGrantTable = {
 }
 
 /**
- * A one-time password setup link. Besides the oversight officers, holders of `confirmRole` may confirm it within their
- * own units.
+ * A one-time link with which a user sets their password. It may need a second person's confirmation before it works.
+ * Oversight officers can give that confirmation, and so can users with the role `confirmRole`, within their own units.
  */
 export type AccountLinkTable = {
   id: string

@@ -3,7 +3,7 @@ import type {Ability, Deps, Reader} from '#core'
 
 /** A record proposed for a committee's agenda. The committee sees only these fields. */
 export type AgendaProposal = {
-  /** The record's id, and the unit whose people may deal with it. */
+  /** The ID of the record that is proposed for the agenda. `unitId` is the unit whose staff may handle that record. */
   id: string
   unitId: string
   title: string

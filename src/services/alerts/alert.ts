@@ -40,8 +40,8 @@ export const alertsPath = '/alerts'
 export const overseerRoles = ['governor', 'head-of-office', 'chief-auditor', 'hr-head'] as const satisfies Role[]
 
 /**
- * The oversight roles with which an office starts. Their holders are trusted even though no one was available to
- * confirm them.
+ * The oversight roles that are filled when an office is first set up. Their first holders are trusted without
+ * confirmation, because no one existed yet who could confirm them.
  */
 export const initialOverseerRoles: readonly Role[] = ['hr-head', 'chief-auditor']
 
@@ -49,7 +49,8 @@ export const abilities: DefineAbilities = ({actor, allow, has, provinces}) => {
   if (actor.kind !== 'account' || actor.token) return
   allow('read', 'Alert', {provinceId: {$in: provinces(...overseerRoles, 'auditor')}})
   allow('acknowledge', 'Alert', {provinceId: {$in: provinces(...overseerRoles)}})
-  // If one of two oversight officers removes the other, only the administrator is left to see the alert.
+  // Administrators may follow alerts as a safeguard. If an office has two oversight officers and one removes the other,
+  // nobody else is left to see the alert about it.
   if (has('administrator')) allow('follow', 'Alert')
 }
 

@@ -49,7 +49,8 @@ export function tokenRoutes(router: Routes, deps: Deps): void {
     values: () => ({access: 'read', lastDay: defaultTokenExpiryDate(deps.clock.today())}),
     page: (_, t) => ({title: t('token.add'), lead: t('token.limits'), verb: t('token.add')}),
     run: async (tx, {id}, input) => ({input, made: await createApiToken(tx, deps, id, input)}),
-    // Only this response shows the secret: a form that is sent again leads to the list.
+    // The new token's secret is shown only once, in this response. Submitting the same form again redirects to the list
+    // of tokens.
     respond({input, made}, _, ctx) {
       const t = translatorFor(ctx)
       const place = {...pageHead(t('token.made', {name: input.name}), ...parentCrumbs(t)), back: tokensPath}

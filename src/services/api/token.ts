@@ -70,8 +70,8 @@ export const apiTokens = entity('apiToken', {
       allow(['read', 'make', 'know', 'revoke'], 'Token', {accountId: actor.accountId})
       if (has('administrator')) allow(['read', 'revoke', 'oversee'], 'Token')
       if (!actor.token) return
-      // Tokens are denied these permissions explicitly. Blocking paths is not enough, because modules also grant roles
-      // and record signatures on their own pages.
+      // API tokens must never grant roles or sign approval requests. Blocking the usual URLs is not enough, because
+      // other modules offer these actions on their own pages too. The permissions themselves are therefore denied.
       forbid(['grant', 'revoke', 'confirm'], 'RoleGrant')
       forbid(['decide', 'record'], 'DecisionStep')
     },

@@ -55,7 +55,8 @@ export const abilities: DefineAbilities = ({actor, allow, forbid, has, units, pr
     allow(['follow', 'record'], 'DecisionStep', {...throughFrontOffice, unitId: {$in: units('front-office')}})
   allow('follow', 'DecisionStep', {signedBy: me})
   allow('author', 'Decision', {proposedBy: me})
-  // `isOwn` is set by `findVisibleDecision`.
+  // `isOwn` means that the user's office submitted the approval request. It is not a column; `findVisibleDecision`
+  // computes it.
   allow('record', 'Decision', {isOwn: true})
   if (actor.token) forbid('record', 'Decision')
   forbid(['decide', 'record'], 'DecisionStep', {proposedBy: me})

@@ -12,8 +12,8 @@ import {buildDecisionEvent} from './steps.ts'
 import type {DecisionTable} from './tables.ts'
 
 /**
- * Removes the column headings from stored differences before they are compared, because earlier releases stored
- * differences without headings.
+ * Serialises the stored differences between a signed document and the current data, without their column headings.
+ * Earlier releases stored no headings, so the same differences would otherwise not compare as equal.
  */
 const withoutHeadings = (differences: string | null | undefined): string =>
   JSON.stringify(parseSignedDocumentDifferences(differences ?? '[]'), (name, value) =>
@@ -42,8 +42,8 @@ export async function recordDifferencesFromSignedDocument(
 }
 
 /**
- * Clears the amendment flag of the other requests for the same record and document type, because this request replaces
- * them.
+ * Marks the other approval requests for the same record and document type as no longer needing an amendment. The given
+ * request replaces them.
  */
 export async function supersedeEarlierRequests(
   tx: Tx,

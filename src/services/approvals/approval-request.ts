@@ -37,9 +37,9 @@ export type ApprovalRequest = {
   /** The names of people and units in the document, by id. Left out where none of these names can change. */
   names?: Readonly<Record<string, string>>
   /**
-   * Overrides `ApprovalKind.covers` for this request. It names the text, such as a draft announcement, that is printed
-   * between a standard opening and closing that ask for approval. Use it if only some requests of a type need that
-   * wrapping.
+   * The name of the text to be approved, such as "draft announcement". If set, that text is printed between a standard
+   * opening and closing that ask for approval. This overrides `ApprovalKind.covers`, for types in which only some
+   * requests need that layout.
    */
   covers?: string
 }
@@ -90,7 +90,7 @@ export type ApprovalResult = {
   on: Day
   office: Office | null
   words: string | null
-  /** The lines under the last signature. */
+  /** The signature block of the last person who signed the request, one string per printed line. */
   signature?: string[]
   /**
    * The document's number in the correspondence register, if the user entered it while recording a signature made on
@@ -102,9 +102,9 @@ export type ApprovalResult = {
 type FrozenText = {document: DocumentBody; names: ApprovalRequest['names']}
 type SubmittedRequest = FrozenText & {subjectId: string; proposedOn: Day}
 /**
- * Masks protected names, such as a complainant's, in approvers' comments. A user could test a guessed name by writing
- * it and seeing whether it gets masked. `mayRead` is therefore true only for users who are allowed to see the protected
- * names.
+ * `mask` hides protected names, such as a complainant's, in approvers' comments. `mayRead` says whether the user may
+ * read the masked comments, and is true only for users allowed to see those names. Anyone else could confirm a guessed
+ * name by writing it in a comment and seeing it masked.
  */
 type RemarkFilter = {mask(text: string): string; mayRead: boolean}
 
@@ -121,8 +121,8 @@ export type ApprovalKind = {
   /** The permission subject name of the record that the request is about. */
   subject: string
   /**
-   * The key of the action that records this document as signed on paper. Set it if a record has several documents, so
-   * that the request shows only its own 'recorded from paper' notices.
+   * The key of the action that records this document as signed on paper. Set it if one record has several documents to
+   * sign. The approval request then omits the 'recorded from paper' notices of the other documents.
    */
   paperAct?: string
   /** The available approval routes. The first is the default. */
@@ -140,14 +140,15 @@ export type ApprovalKind = {
     isCopy?: boolean,
   ): Promise<ApprovalRequest | null>
   /**
-   * Lists the record's calculated figures whose source records have since changed, which a text comparison cannot
-   * detect. A request type that implements this must track the resulting amendments itself.
+   * Lists the record's calculated figures that are out of date because their source records have changed. Comparing the
+   * document's text with the submitted text would not reveal these. A request type that implements this hook must
+   * itself track any amendments that become necessary.
    */
   outdated?(deps: Deps, db: Reader, subjectId: string): Promise<Message[]>
   /**
-   * Lists the changes to the source data since the request was submitted. Implement it if the record stores a snapshot
-   * of its data: the document built by `draw` then never changes, so comparing texts would find nothing. `on` is the
-   * date of the signature. Everyone who can read the request sees the list.
+   * Lists what has changed in the underlying data since the approval request was submitted. Implement this if `draw`
+   * builds the document from a saved snapshot. That document never changes, so the usual text comparison would detect
+   * nothing. `on` is the signature date. Everyone who can read the request sees the list.
    */
   drifted?(deps: Deps, db: Reader, request: SubmittedRequest, on: Day): Promise<Message[]>
   /**
@@ -157,8 +158,8 @@ export type ApprovalKind = {
    */
   propose?(tx: Tx, deps: Deps, subjectId: string, input: ApprovalRouting): Promise<string>
   /**
-   * Replaces the recall and `propose` when an outdated request is updated, for a record that must be recalculated
-   * first.
+   * An outdated approval request is normally updated by recalling it and calling `propose`. Implement this to replace
+   * both steps if the record must be recalculated first.
    * @returns the path to redirect to
    */
   proposeAnew?(tx: Tx, deps: Deps, subjectId: string, input: ApprovalRouting): Promise<string>
@@ -180,8 +181,8 @@ export type ApprovalKind = {
    */
   isFromUnitHead?: boolean
   /**
-   * What the submitted text is called, such as 'ร่างประกาศ' (draft announcement). Set it if the text does not itself
-   * ask for approval. The printed memorandum then adds a standard opening and closing that do.
+   * The name of the submitted document, such as 'ร่างประกาศ' (draft announcement). Set it if the document contains no
+   * request for approval. The printed memorandum then makes that request in a standard opening and closing.
    */
   covers?: string
   /** The classification printed at the top and bottom of every page, such as 'ลับ' (confidential). */
@@ -208,7 +209,10 @@ export type ApprovalKind = {
    * with the request, because they may have to be withheld later.
    */
   particulars?(db: Reader, ability: Ability, request: {id: string; subjectId: string}): Promise<DocumentBlock[]>
-  /** Returns the main points of an open request for English pages. Every reader of the document sees them, so they must disclose nothing more. */
+  /**
+   * Summarises a pending approval request for users of the English interface. Everyone who can read the document sees
+   * the summary, so it must not reveal anything that the document does not.
+   */
   summarise?(db: Reader, subjectId: string, t: Translate): Promise<Fact[]>
   /** The template of the document that is archived when the request is approved or noted. */
   printed?: DocumentTemplate
@@ -218,13 +222,13 @@ export type ApprovalKind = {
    */
   memorandumNumber?(db: Reader, subjectId: string): Promise<string | null>
   /**
-   * Whether the signer changed the order by hand, as recorded when the order got its number. The printed request then
-   * mentions the changes. Used only by request types that have no `printed` template.
+   * Returns whether the signer made handwritten changes to the order; this is recorded when the order is numbered. If
+   * so, the printed approval request mentions them. Used only by request types that have no `printed` template.
    */
   isChangedBySigner?(db: Reader, subjectId: string): Promise<boolean>
   /**
-   * Builds the clean copy of the order or letter to be signed, with the given signature lines. It is printed after the
-   * open request.
+   * Builds the final order or letter for the approver to sign, with `signature` as the lines of its signature block.
+   * While the approval request is pending, this document is printed after the request's own pages.
    */
   toSign?(
     db: Reader,
@@ -233,7 +237,10 @@ export type ApprovalKind = {
     caller: Caller,
     deps: Deps,
   ): Promise<DocumentViewAndModel | DocumentViewAndModel[] | null>
-  /** The link to an annex that is kept out of the request, or null if this reader may not open it. `label` is a message key. */
+  /**
+   * Returns a link to an attachment that has its own page instead of being included in the approval request. Returns
+   * null if the user may not open it. `label` is a message key.
+   */
   separateAnnex?(ability: Ability, subjectId: string): {label: string; href: string} | null
   /**
    * Lists the parent records of the record being approved. The signer is warned about their compliance problems too.
@@ -246,14 +253,20 @@ export type ApprovalKind = {
   doubt?(db: Reader, subjectId: string, t: Translate): Promise<string | undefined>
   /** Warnings for the signer that do not prevent the signature. Every reader of the request gets them. */
   warnings?(deps: Deps, subjectId: string, lang: Lang): Promise<string[]>
-  /** What has changed in the record since the request was approved or noted; shown beside the document. */
+  /**
+   * Returns notes on how the record has changed since its request was approved or acknowledged. They are shown beside
+   * the approved document.
+   */
   since?(db: Reader, subjectId: string, t: Translate): Promise<DocumentNote[]>
   /**
    * For a province-level request, lists the units that it affects. A person whose delegated authority covers all of
    * these units may sign the request on paper.
    */
   concernedUnits?(db: Reader, subjectId: string): Promise<string[]>
-  /** Returns who has a personal interest in the request, for the checks on a signature that is recorded from paper. */
+  /**
+   * Returns the people who have a personal interest in the request. This is used to check for conflicts of interest
+   * when a user records that the request was signed on paper.
+   */
   stake?(typing: SignerCheckContext, subjectId: string): Promise<DocumentInterestedParties>
   /**
    * Updates the record when its approval request ends, for example by marking a plan as approved or returning it to
@@ -296,7 +309,7 @@ export const numericCell = (text: string): DocumentCell => ({text, number: true}
 
 declare module '#core' {
   interface Module {
-    /** The module's types of approval request, keyed by matter, such as `annual-audit-plan`. */
+    /** Lazy loaders for the module's types of approval request, keyed by type name, such as `annual-audit-plan`. */
     approvalKinds?: Record<string, () => Promise<ApprovalKind>>
   }
 }

@@ -44,8 +44,8 @@ export const paperApprovalFields = {
 type EarlierSignature = {doneOn: Day; signer: string; signerPost?: string | null}
 
 /**
- * An approval given on paper before the document was entered. `firstSide` is the first party's signature on a document
- * that two parties sign.
+ * An approval that was signed on paper before the document was entered in Mukda. If two parties sign the document,
+ * `firstSide` holds the first party's signature.
  */
 export type PriorPaperApproval = EarlierSignature & {firstSide?: EarlierSignature; paperNumber?: string | null}
 
@@ -169,8 +169,8 @@ export async function requirePriorPaperApproval(tx: Tx, {subject, subjectId, dec
 }
 
 /**
- * Corrects the date, number and signer of an approval that was recorded from paper. Update the date in the record
- * first, because this archives a new edition of its document.
+ * Corrects the date, number and signer of an approval that was recorded from paper, and archives a new edition of the
+ * document. The caller must first update the date on the approved record, so that the new edition shows it.
  * @throws Refusal conflict
  */
 export async function correctPriorPaperApproval(

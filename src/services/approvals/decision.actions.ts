@@ -90,7 +90,8 @@ export async function submitForApproval(tx: Tx, deps: Deps, proposal: Proposal):
     version: 1,
   }
   await insertDecision(tx.db, decision)
-  // An approval recorded from paper has no opinion steps, because Mukda does not know who gave opinions.
+  // If the document was already approved on paper (`earlier`), skip the steps that only ask for an opinion. Mukda does
+  // not know who gave those opinions.
   const needed = earlier ? template.steps.filter(({kind}) => kind !== 'opinion') : template.steps
   const steps = needed.map((step, at) => {
     // Submitters normally may not sign their own request. On a two-party document such as an agreement, the submitter
@@ -113,8 +114,9 @@ export async function submitForApproval(tx: Tx, deps: Deps, proposal: Proposal):
 }
 
 /**
- * Rejects a route if all known signers of a deciding step are excluded, as the submitter is. A step with no known
- * signer is allowed, because it can still be signed on paper.
+ * Checks that someone can sign each deciding step of an approval route. It fails if every known signer of a step is
+ * excluded, for example because the only signer submitted the request. A step with no known signer at all is allowed,
+ * because it can still be signed on paper.
  * @throws Refusal invalid at `route`
  */
 async function assertDecidable(tx: Tx, deps: Deps, steps: DecisionStepTable[], proposedOn: Day): Promise<void> {
@@ -245,8 +247,9 @@ export async function replaceOutdatedRequest(
 }
 
 /**
- * Stops a colleague from resubmitting an outdated request if its original author could then approve it. Only the
- * submitter is barred from signing, and resubmitting would make the colleague the submitter.
+ * Rejects the resubmission of a colleague's approval request if that colleague could then approve it. Only a request's
+ * submitter is barred from signing it. If B resubmitted A's request, B would become the submitter and A could approve
+ * their own work.
  */
 async function assertAuthorCannotSign(tx: Tx, deps: Deps, decision: DecisionTable, steps: DecisionStepTable[]) {
   for (const step of steps) {

@@ -57,8 +57,8 @@ export const decisionStateBadge = (state: DecisionTable['state'], t: Translate) 
 })
 
 /**
- * Returns the status badge for a document that the signer corrected by hand. Two requests get one: the request that was
- * signed, and the follow-up request that stores the corrected content. Returns null for any other request.
+ * Returns the status badge for a document that the signer corrected by hand. Such a document has two approval requests:
+ * the signed one, and a later one that stores the corrected content. Each gets a badge; any other request gets null.
  */
 export function signerChangesBadge(request: SignerChangeMarkers, t: Translate): {tone: Tone; label: string} | null {
   const isSuperseded = isRecalledForSignerEdits(request)
@@ -77,8 +77,8 @@ function signerChangesNotice(decision: VisibleDecision, t: Translate) {
 }
 
 /**
- * Returns only the tables of a request that was created to store a signer's handwritten corrections. Its other text is
- * omitted, because nobody submitted or signed that text.
+ * A signer's handwritten corrections are stored as a separate approval request. Returns only the tables of such a
+ * request, because nobody submitted or signed the rest of its text.
  */
 function correctedFacts(decision: VisibleDecision) {
   return {opening: '', blocks: parseDecisionContent(decision).blocks.filter(({kind}) => kind === 'table'), closing: ''}
@@ -143,7 +143,10 @@ const listReturnOptions = (steps: readonly DecisionStepTable[], place: number, t
 
 const proposer = '0'
 
-/** The form's default: a request is returned to the proposer. */
+/**
+ * The signature form's default values. If the signer sends the request back, it goes to its proposer unless someone
+ * else is chosen.
+ */
 export const defaultApprovalFormValues = {returnTo: proposer}
 
 /** Lists the outcomes available at a step as form options, each with help text that explains its effect. */

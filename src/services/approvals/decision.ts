@@ -56,7 +56,7 @@ export async function loadApprovalKind(modules: readonly Module[], matter: strin
 
 type FrozenContent = Pick<ApprovalRequest, 'title' | 'amount' | 'document'>
 
-/** SHA-256 of everything that is decided: title, amount and text. */
+/** Returns the SHA-256 hash of an approval request's content: its title, amount and text. */
 export const hashRequestContent = ({title, amount, document}: FrozenContent): string =>
   createHash('sha256')
     .update(JSON.stringify([title, amount, document]))
@@ -100,7 +100,10 @@ function blockToText(block: DocumentBlock): string {
 export const parseDecisionContent = ({content}: Pick<DecisionTable, 'content'>): DocumentBody =>
   readDocumentBody(content)
 
-/** Whether a request took effect or was noted, rather than sent back, rejected or given up. */
+/**
+ * Whether an approval request ended successfully, as `approved`, `noted` or `ordered`. False if it was returned,
+ * rejected or abandoned.
+ */
 export const isIssuedState = (state: DecisionTable['state']): boolean =>
   issuedDecisionStates.some((each) => each === state)
 export const issuedDecisionStates = ['approved', 'noted', 'ordered'] as const

@@ -79,8 +79,8 @@ export function findLinesMissingFromDocument(frozen: DocumentBody, parts: Docume
   const whole = unspaced(frozen.blocks.flatMap(blockToPlainLines).join(''))
   const tables = frozen.blocks.filter((block) => block.kind === 'table')
   const frozenRows = tables.flatMap(({head, rows}) => [head, ...rows])
-  // Earlier releases split tab-aligned text into different columns, so such rows are also compared with their cells
-  // joined.
+  // Older Mukda versions split tab-separated text into table columns differently. A row therefore counts as unchanged
+  // if it has the same text as a stored row once the cells are joined.
   const wasInOtherColumns = (cells: string[]) =>
     frozenRows.some(
       (row) => row.length !== cells.length && unspaced(row.map(({text}) => text).join('')) === unspaced(cells.join('')),
@@ -141,7 +141,7 @@ export async function listRequestDifferences(deps: Deps, db: Reader, decision: D
 }
 
 /**
- * Rejects an approval request that differs from the current records.
+ * Throws if an approval request is outdated, meaning that its content no longer matches the current records.
  * @throws Refusal conflict
  */
 export function assertNoDifferences(differences: readonly Message[]): void {

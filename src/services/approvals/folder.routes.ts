@@ -38,7 +38,10 @@ const fields = {
   scan: field.file({...scanField, help: 'decision.folder.scanHelp'}),
 }
 
-/** Returns the key that groups steps which share one signer and date: the office, or the unit's id for a unit head. */
+/**
+ * In batch signing, the signer and date are entered once for each group of approval steps. This returns a step's group:
+ * the signing position, such as governor, or the unit's ID if a unit head signs.
+ */
 const signerGroupKey = ({office, unitId}: DecisionStepTable): string => (office === 'unit-head' ? unitId : office)
 
 /**
@@ -90,7 +93,10 @@ export function signatureFolderRoutes(router: Routes, deps: Deps): void {
 
 const nothingChosen = {location: inboxListPath('proposed'), flash: {key: 'decision.folder.nothing'}}
 
-/** Loads the selected open requests. Confidential requests are excluded, because a folder's scan is not encrypted. */
+/**
+ * Loads the open approval requests that the user selected for signing together in one paper folder. Confidential
+ * requests are excluded, because the scan of the signed folder is stored unencrypted.
+ */
 async function loadSelectedRequests(ctx: Ctx, deps: Deps) {
   const ticked = [(ctx.method === 'POST' ? ctx.state.body.papers : ctx.query.papers) ?? []].flat()
   const ids = [...new Set(ticked.map((each) => String(each).split('.')[0] ?? ''))].filter((id) => idPattern.test(id))
@@ -140,7 +146,8 @@ async function folderDifferences(ctx: Ctx, deps: Deps, papers: FolderRequest[]) 
 }
 
 /**
- * Records every selected request as agreed or approved, in one transaction.
+ * Records the paper signatures for a batch of approval requests that the user ticked. Each signature counts as agreeing
+ * or approving, and all are saved in one transaction.
  * @throws Refusal invalid, naming each request that fails
  */
 async function recordFolder(tx: Tx, deps: Deps, papers: FolderRequest[], input: Input<typeof fields>) {

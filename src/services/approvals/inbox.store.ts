@@ -118,7 +118,7 @@ function signedBefore(where: ExpressionBuilder<Database & {step: DecisionStepTab
   return where.or([before, where.and([where('step.recordedAt', '=', last), where('step.id', '<', id)])])
 }
 
-/** Steps signed by the account, latest first. */
+/** Lists one page of the approval steps that this user has signed, each with its request, newest first. */
 export const listRequestsSignedBy = (db: Reader, {accountId, ability}: InboxUser, after: string | null) =>
   db
     .selectFrom('decisionStep as step')
@@ -167,7 +167,8 @@ const unsettledCounts = cachedQuery((db: Reader, {author, me, own, decides, secr
     .select(({fn}) => ['state', fn.countAll<number>().as('count'), fn.max('closedAt').as('latest')])
     .select(latestAmongMatters(secrets, 'closedAt').as('latestSecret'))
     .where(withoutIndex(own))
-    // A colleague's request is not counted if it awaits the user's own signature or the user returned it.
+    // Always count the approval requests that the user submitted. Count a colleague's request too, unless the user is
+    // its current signer or sent it back.
     .where(sql<SqlBool>`(decision.proposed_by = ${me} or not exists (select 1 from decision_step as step
       where step.decision_id = decision.id
       and ${withoutIndex(sql`(step.state = 'current' and ${decides}) or (step.outcome = 'return' and step.signed_by = ${me})`)}))`)

@@ -17,9 +17,9 @@ type Action = 'decide' | 'record'
 type Inbox = {count: number; latest: string | null; latestSecret: string | null} & Pick<Task, 'items'>
 
 /**
- * Builds the task items for approval requests. A confidential request has no title, because others may see an open
- * Today page. Where checking confidentiality needs a query, it runs only for the signer; a user who records the
- * signature sees the document type instead.
+ * Builds the Today page's items for approval requests. A confidential request's title is hidden, because others may see
+ * the user's screen. For some document types, finding out whether a request is confidential takes a query, which runs
+ * only for the signer. A user who merely records the signature sees the document type instead of the title.
  */
 async function buildTaskItems(
   {db, modules}: Deps,
@@ -43,8 +43,8 @@ async function buildTaskItems(
 }
 
 /**
- * Summarises the user's inbox, listing its items only if there are few. `latestSecret` is the arrival time of the
- * latest request whose matter is in `secrets`.
+ * Counts the approval requests waiting for the user, and lists them if there are only a few. `secrets` names the
+ * confidential document types. `latestSecret` is when the newest request of such a type arrived.
  */
 async function readInbox(deps: Deps, ability: Ability, action: Action, secrets: string[]): Promise<Inbox> {
   if (!canSome(ability, action, 'DecisionStep')) return emptyRequestCount

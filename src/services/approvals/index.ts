@@ -143,7 +143,8 @@ export const approvals: Module = {
       href: inboxListPath('paper'),
       group: 'work',
       order: 4,
-      // This entry also covers the other approval pages, for users who have no menu entry for the inbox.
+      // Treat all approval pages as belonging to this menu entry too, because some users have no entry for the
+      // approvals inbox.
       under: [decisionsPath],
       shows: (ability, _, deps) => canRecordAnyPaper(deps, ability),
     },

@@ -3,7 +3,10 @@ import {type DocumentBlock, documentCell, headingBlock, linesToBlocks, numericCe
 
 const toCells = (row: string[]) => row.map((text) => (/^[\d,.]+$/.test(text) ? numericCell(text) : documentCell(text)))
 
-/** Converts the blocks of a live page into the blocks of a document that can be proposed. */
+/**
+ * Converts the headings, text and tables of a generated report (a live page) into document blocks, so that the report
+ * can be submitted for approval.
+ */
 export const toDocumentBlocks = (blocks: readonly LivePageBlock[] = []): DocumentBlock[] =>
   blocks.flatMap(({heading: title, text = null, table}) => [
     ...(title ? [headingBlock(title)] : []),

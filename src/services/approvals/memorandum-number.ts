@@ -1,5 +1,5 @@
-// Stores the registry number of an approval request's memorandum in one place: with the archived document if that
-// document is the memorandum, and otherwise under the request's id.
+// Reads and saves the registry number of an approval request's memorandum. The number is stored only once. It is kept
+// with the memorandum's archived copy if there is one, and otherwise under the request's ID.
 import type {Deps, Reader, Tx} from '#core'
 import {conflict, forbidden} from '#lib'
 import {
@@ -15,8 +15,9 @@ import {maskRequestReason} from './remarks.ts'
 import type {DecisionTable} from './tables.ts'
 
 /**
- * Returns the id under which a memorandum's number is stored, and the document reference for the duplicate-number
- * check.
+ * Finds where a memorandum's registry number is stored. `ownerId` is the ID of the archived memorandum, or of the
+ * approval request if there is none. `document` identifies the memorandum when checking that no other document has the
+ * same number.
  */
 async function findNumberOwner({modules}: Deps, db: Reader, {id, matter, subject, subjectId, state}: DecisionTable) {
   const request = {ownerId: id, document: {kind: unarchivedDocumentType, subjectId: id}}
@@ -55,7 +56,11 @@ async function saveNumber(
   await saveSignedOriginal(tx, deps, ownerId, {subject: 'Decision', subjectId: id, unitId}, changes)
 }
 
-/** Lets the proposing office record, correct or remove the number. @throws Refusal not-found, forbidden, conflict */
+/**
+ * Records, corrects or removes the registry number of an approval request's memorandum. Only the office that submitted
+ * the request may do so.
+ * @throws Refusal not-found, forbidden, conflict
+ */
 export async function recordMemorandumNumber(tx: Tx, deps: Deps, id: string, input: NumberChange & {version: number}) {
   const decision = await lockVisibleDecision(tx, id)
   if (!decision.isOwn) throw forbidden()
@@ -80,7 +85,10 @@ export async function redateMemorandumNumber(
     await saveNumber(tx, deps, decision, decision.id, {letter: original.letter, reason})
 }
 
-/** Gives a memorandum that has just been archived the number that was recorded while its request was open. */
+/**
+ * A memorandum's number can be entered while its approval request is still open, and is then stored on the request.
+ * Once the memorandum is archived, this moves the number to the archived document.
+ */
 export async function assignNumberToArchivedMemorandum(tx: Tx, deps: Deps, decision: DecisionTable): Promise<void> {
   const letter = (await findSignedOriginal(tx.db, decision.id))?.letter
   if (!letter) return

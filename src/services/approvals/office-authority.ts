@@ -28,8 +28,8 @@ type AuthorityQuery = {
 }
 
 /**
- * Builds the signing authority of everyone who holds one of these offices over a unit, by position, role, acting order
- * or delegation.
+ * Builds the policy on who may sign for a unit in one of the given `offices`, such as governor or unit head. A person
+ * qualifies through their position, an account role, an acting order or a delegation.
  */
 export const buildSigningPolicyForOffices = (
   typing: SignerCheckContext,
@@ -46,7 +46,10 @@ export const buildSigningPolicyForOffices = (
   },
 })
 
-/** Builds the signing authority of a unit's head, followed by the higher offices in `above`. */
+/**
+ * Builds the signing policy for a document that a unit's head normally signs. The holders of the higher positions in
+ * `above` may also sign it.
+ */
 export async function loadUnitHeadSigningPolicy(
   typing: SignerCheckContext,
   unitId: string,
@@ -69,9 +72,8 @@ export const documentWithAttachments = (document: DocumentBody) =>
   toDocumentView({...document, blocks: [...document.blocks, ...(document.attached ?? [])]})
 
 /**
- * Creates the function that determines who may sign an approval on paper for the document type `matter`. The authorised
- * signers are the final approvers of any of that type's approval routes. Use the result as the `power` option of an
- * on-paper handler.
+ * Returns a function that loads who may sign a paper document of the type `matter`. These are the final approvers of
+ * that type's approval routes. Pass the function as the `power` option of a handler that records paper signatures.
  */
 export const createApprovalSigningPolicyLoader =
   (matter: string) =>
@@ -91,9 +93,9 @@ export const createApprovalSigningPolicyLoader =
   }
 
 /**
- * Assesses the conflict of interest when a user enters a signed document that releases a unit from a duty. Every user
- * counts as interested, so that a second person must verify the entry, unless the user works only in the governor's
- * front office.
+ * Decides whether a user has a conflict of interest when entering a signed document that releases a unit from a duty.
+ * Everyone has one, except users who work only in the governor's front office. A conflict means that a second person
+ * must verify the entry.
  */
 export const assessDutyWaiverConflictOfInterest = async ({
   actor: {grants},
@@ -102,9 +104,9 @@ export const assessDutyWaiverConflictOfInterest = async ({
 })
 
 /**
- * Assesses the conflict of interest when a unit enters the paper approval of its own plan. The first approval raises
- * none. An amendment does, because it could reduce the unit's duties. So does entering an approval again after
- * withdrawing one, which could have the same effect.
+ * Decides whether a unit has a conflict of interest when it records that its own plan was approved on paper. There is
+ * none for the plan's first approval. There is one for an amendment, or for an approval entered again after a
+ * withdrawal, because either could reduce the unit's duties.
  */
 export const assessPlanApprovalConflictOfInterest = async (
   typing: SignerCheckContext,
@@ -116,8 +118,8 @@ export const assessPlanApprovalConflictOfInterest = async (
 type Plan = {subject: string; table: TableName; id: string}
 
 /**
- * Whether a signature recorded from paper was withdrawn from this plan, or within the past year from a deleted plan
- * that this plan may replace.
+ * Whether a paper signature on this plan was entered and later withdrawn. A signature withdrawn in the past year from a
+ * plan that has since been deleted also counts, because this plan may be its replacement.
  */
 async function hadSignatureWithdrawn({db, clock}: SignerCheckContext, {subject, table, id}: Plan): Promise<boolean> {
   const withdrawn = await db

@@ -1,4 +1,4 @@
-// The names of the office and of units on documents.
+// Provides the names of the office and its units as they are printed on documents.
 import {type Deps, type Reader, type Role, recordKinds, type Tx, translator} from '#core'
 import {readSetting} from '#services/settings'
 import type {Day} from '#thai'
@@ -28,7 +28,7 @@ export async function loadLetterhead(
   on?: Day,
 ): Promise<string> {
   const head = (await unitRecord(modules)?.letterheads?.(db, [unitId], on))?.get(unitId)
-  // Falls back to the current name, because the unit's recorded history may start after that date.
+  // The unit's recorded history may start after the date `on`. If there is no name for that date, use the current name.
   return head || (on ? loadLetterhead({modules}, db, unitId) : '')
 }
 
@@ -57,7 +57,10 @@ const signingRoles: readonly Role[] = [
   'privacy-officer',
 ]
 
-/** Returns the proposer's post and unit as far as they are known, to be frozen with the names of a request. */
+/**
+ * Loads the job title and unit of the user who submits an approval request, omitting whichever is unknown. They are
+ * stored with the request, so that later changes do not alter its document.
+ */
 export async function loadProposerPostAndUnit(
   {db, actor}: Tx,
   deps: Pick<Deps, 'modules'>,
@@ -67,8 +70,8 @@ export async function loadProposerPostAndUnit(
   if (kind.isFromUnitHead) return {proposerPost: formatOfficePosition('unit-head', names)}
   const posting = actor.officialId && (await recordKinds(deps).get('Official')?.posting?.(db, actor.officialId))
   if (posting) return {proposerPost: posting.post, proposerUnit: await loadLetterhead(deps, db, posting.unitId)}
-  // Without a personnel file, the account's role supplies the position. It is omitted if the account has several such
-  // roles.
+  // The submitter has no personnel file, so use their role's name as their job title. Give no title if they have more
+  // than one of the `signingRoles`.
   const [role, ...others] = signingRoles.filter((each) => actor.grants.some((grant) => grant.role === each))
   if (!role) return {}
   const isWithinOffice = names.letterhead.includes(names.office)
@@ -90,7 +93,8 @@ export async function loadNamesAsOf(
     for (const [id, former] of (await kind.formerNames?.(db, Object.keys(names), day)) ?? []) {
       const name = names[id] ?? ''
       const now = (await kind.names?.(db, [id], 'th'))?.get(id)
-      // A group's name may be followed by its office's name, which is preserved.
+      // Replace only the unit's own name with its former name. Any text after it, such as the name of a group's parent
+      // office, stays.
       then[id] = now && name.startsWith(now) ? former + name.slice(now.length) : former
     }
   return then

@@ -58,8 +58,9 @@ type SignedPrintout = {
   registration?: OriginalRegistration
   inFolder?: true
   /**
-   * Set if one form both creates the request and enters its paper signatures. A second person later compares the entry
-   * with the scan: `about` is the record to which that check belongs, and `facts` are the values to compare.
+   * Details for the second person who will compare the entered data with the scan. `about` is the record on which that
+   * check is shown, and `facts` are the values to compare. Set only if a single form both creates the approval request
+   * and records its paper signatures.
    */
   comparison?: Pick<DocumentInterestedParties, 'about' | 'facts'>
   fieldOf(part: string, step: DecisionStepTable): string
@@ -117,7 +118,7 @@ async function registerSigned(tx: Tx, deps: Deps, id: string, registration: Orig
   const decision = await lockDecision(tx.db, id)
   if (!decision || !isIssuedState(decision.state))
     throw invalidField(registration.letter ? 'letter' : 'signerChanges', 'decision.problem.notIssued')
-  // An empty field preserves the memorandum number that was already moved to the archived document.
+  // If the user left the memorandum number empty, keep any number that is already stored on the archived document.
   const stored = await readMemorandumNumber(deps, tx.db, decision)
   const letter = registration.letter ?? (stored.ownerId === id ? null : stored.letter)
   await registerApprovedOriginal(tx, deps, decision, {...registration, letter})
@@ -243,8 +244,9 @@ async function storeScan(
   inFolder = false,
 ) {
   const owner = {subject: 'Decision', subjectId: decision.id, unitId: decision.unitId}
-  // A scan shared by a batch of requests is not encrypted to protect names. Its copies are found by their identical
-  // hash, and encryption would give each a different hash.
+  // Scans that may show a protected name are normally encrypted. The exception is one scan attached to a whole batch of
+  // requests (`inFolder`). Its copies are recognised by having the same hash, and encryption would give each a
+  // different hash.
   const mayShowSealedName = !inFolder && (await loadApprovalKind(modules, decision.matter)).scanReaders !== undefined
   const isSecret = mayShowSealedName || (await isSecretRequest({db: tx.db, modules}, decision))
   await storeFile(tx, {...owner, name, bytes, kinds: scanKinds, field: 'scan', ...(isSecret && {sealWith: keys})})

@@ -73,7 +73,7 @@ export function paperSignatureRoutes(form: RequestForms, deps: Deps): void {
         const named = stepFieldNamer(stops, stop.step)
         const {outcome, returnTo} = signatureWidgets(stop.step, steps, t)
         const signer = await signerWidgets(ctx, deps, stop, named)
-        // The outcome is optional for later offices, which may not have signed yet.
+        // Only the first approver's decision is required. The approvers after them may not have signed yet.
         const optional = stop !== stops[0]
         return {
           ...signer,

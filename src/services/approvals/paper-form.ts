@@ -40,8 +40,8 @@ const signerFields = {
 }
 
 /**
- * The fields for an office that may not have signed yet. If its date is empty, no signature is recorded for that
- * office.
+ * The form fields for an approver who may not have signed yet. If the date is left empty, no signature is recorded for
+ * that approver.
  */
 export const optionalSignatureFields = {
   ...signerFields,
@@ -75,14 +75,15 @@ export const paperSignatureFields = {
 }
 
 /**
- * An approval step whose paper signature the user can enter now. `able` lists everyone who was authorised to sign that
- * step at any time since the request reached its current approver.
+ * An approval step for which the user can now enter a handwritten signature. `able` lists the step's possible signers.
+ * It includes anyone who had that authority at some time since the request reached its current approver.
  */
 export type StepOpenForPaperSignature = {step: DecisionStepTable; able: EligibleSigner[]}
 
 /**
- * Lists the current and following steps, as far as the user may record them from paper. Later opinion steps without any
- * signer are omitted, because they will be skipped.
+ * Lists the approval steps for which the user can enter a paper signature. The list starts at the current step and
+ * stops before the first that the user may not record. Later opinion steps that nobody can sign are left out, because
+ * they will be skipped.
  */
 export async function listRecordableSteps(
   deps: Deps,
@@ -102,7 +103,10 @@ export async function listRecordableSteps(
   return stops
 }
 
-/** Builds the widgets for choosing a step's signer. `named` maps each part to its form field name. */
+/**
+ * Builds the form controls for choosing who signed an approval step on paper. `named` converts a base name, such as
+ * 'signer', to the field's name in the form.
+ */
 export async function signerWidgets(
   ctx: Ctx,
   {db}: Deps,
@@ -136,7 +140,7 @@ export const defaultSignerOption = (able: readonly EligibleSigner[]) =>
 
 const typedParts = ['signerName', 'signerCapacity', 'signerPost']
 
-/** One office's part of the form, for the template. */
+/** Builds the view model for one signer's section of the form that records signatures made on paper. */
 export function buildSignatureSection({list}: FormModel, title: string, named: (part: string) => string) {
   const of = (parts: string[]) => ({list: list.filter(({name}) => parts.some((part) => named(part) === name))})
   return {title, who: of(['signer']), typed: of(typedParts), what: of(['signedOn', 'outcome', 'returnTo', 'words'])}

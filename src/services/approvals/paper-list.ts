@@ -1,4 +1,5 @@
-// Builds the entries of the 'Record from paper' page other than the approval requests that are out for signature.
+// Builds the links on the 'Record from paper' page, from which users enter paper documents. The page's list of approval
+// requests awaiting a signature is built elsewhere.
 import {
   type Ability,
   type Action,

@@ -1,4 +1,5 @@
-// Connects signatures on an approval route to the shared checks and the register of all signatures recorded from paper.
+// Handles approval requests that were signed on paper. Their signatures go through the same checks, and into the same
+// register, as all other signatures recorded from paper.
 import type {Deps, Tx} from '#core'
 import {
   type AuthorisedSigner,
@@ -41,8 +42,8 @@ export async function loadRequestConflictsOfInterest(
 }
 
 /**
- * Describes who is authorised to sign a step. The conflict-of-interest checks are relaxed for an opinion and for the
- * submitter's signature for their own party, because neither decides anything.
+ * Builds the rules on who may sign an approval step on paper. Conflict-of-interest checks are relaxed for two kinds of
+ * step that decide nothing: giving an opinion, and the submitter signing as one of the document's parties.
  */
 export function buildApprovalStepSigningPolicy(
   typing: SignerCheckContext,
@@ -81,7 +82,8 @@ export async function registerStepSignature(
     ...(step.kind === 'opinion' ? [] : (stake.facts ?? [])),
     ...(words && !remarks ? [{label: 'decision.paper.words', value: words}] : []),
   ]
-  // Only an approval raises the alert, because an opinion, rejection or return puts nothing into effect.
+  // Raise the alert about this paper signature only if the signer approved the request. Giving an opinion, or rejecting
+  // or returning the request, puts nothing into effect.
   const alert = outcome === 'approve' ? stake.alert : undefined
   const document = documentWithAttachments(parseDecisionContent(decision))
   const power = {

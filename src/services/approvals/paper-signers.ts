@@ -104,7 +104,10 @@ async function addRegisteredHolders(
   return found
 }
 
-/** Builds a synthetic actor for an office holder, so that the same limits and exclusions apply as for an account. */
+/**
+ * Builds a stand-in `Actor` for an office holder who signs on paper. Their authority to sign can then be checked with
+ * the same limits and exclusions as for a signed-in user.
+ */
 const buildHolderActor = (
   {officialId, name, unitId, mandate}: OfficeHolder,
   id: string,

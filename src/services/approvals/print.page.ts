@@ -80,8 +80,9 @@ export function requestPrintPage({
     // Use a different heading for the warnings if the request was signed on paper. Mukda knows only the warnings at the
     // time when the signature was entered, which may differ from those on the printout that the signer saw.
     warningsTitle: decision.state !== 'open' && last?.onPaper ? 'ข้อควรทราบขณะบันทึกผลการลงนาม' : 'ข้อควรทราบก่อนลงนาม',
-    // Requests decided in earlier releases have no stored snapshot and are reprinted in the layout of that time. That
-    // layout has no subject line on the signature slip, and no line after a quoted draft.
+    // An approval request decided in an older Mukda version has no stored snapshot, so it is reprinted in that
+    // version's layout. That layout omits two labels: the subject line on the signature slip, and the line that follows
+    // a quoted draft.
     hasPartLabels: decision.state === 'open' || Boolean(frozen?.signedSnapshot),
     slip: route.map((step) => buildSlipEntry(step, names, signers.get(step.id))),
     reference: {

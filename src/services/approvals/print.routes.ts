@@ -37,8 +37,8 @@ export async function showRequestPrint(ctx: Ctx, deps: Deps): Promise<void> {
       findSigningSnapshot(decision)?.appearance ?? (await reconstructAppearance(deps.db, decision.closedOn))
     return showDocumentWithStationery(ctx, deps, memorandum, appearance, notes)
   }
-  // JSON clients get only the memorandum's model, because another sheet's model may contain more data than the sheet
-  // displays.
+  // Show the document to be signed without its memorandum, but not to JSON clients. They get only the memorandum's view
+  // model, because other documents' view models may contain data that is not printed.
   if (toSign && parseQueryParams(ctx).part === 'document' && !wantsJson(ctx))
     return showCombinedDocuments(
       ctx,
@@ -50,8 +50,8 @@ export async function showRequestPrint(ctx: Ctx, deps: Deps): Promise<void> {
 }
 
 /**
- * Returns the sheets of a request. `outdated` warns the person who prints that the records have changed. `others` are
- * links to the same paper made out for another signer (`?signer=`).
+ * Builds the printable pages of an approval request. `outdated` warns the user that the underlying records have
+ * changed. `others` holds links that print the same document for a different signer (`?signer=`).
  */
 export async function buildRequestSheets(ctx: Ctx, deps: Deps, decision: VisibleDecision) {
   const {id, unitId, proposedOn, matter, subjectId, state} = decision

@@ -1,4 +1,5 @@
-// Corrects the date of an open request, so that a signature made before the request was entered can be recorded.
+// Corrects the submission date of a pending approval request. This is needed to record a paper signature that is dated
+// before the day on which the request was entered in Mukda.
 import type {Deps, Tx} from '#core'
 import {conflict, forbidden, invalidField} from '#lib'
 import type {Day} from '#thai'

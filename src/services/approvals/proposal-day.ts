@@ -25,8 +25,9 @@ export async function assertValidSubmissionDate(
   field = 'proposedOn',
 ) {
   if (day === tx.today) return
-  // Only a signed decision sets the earliest allowed date. Recalled requests are ignored, because a recall carries the
-  // date of its entry in Mukda, which may be later than the real event.
+  // The submission must not be dated before the decision on the previous approval request. Ignore requests that were
+  // withdrawn (`recalled`). A withdrawal is dated when it is entered in Mukda, which may be later than it really
+  // happened.
   const answered = (await listRecordDecisions(tx.db, kind.subject, subjectId)).find(
     ({state, closedOn}) => closedOn && state !== 'recalled',
   )

@@ -1,5 +1,5 @@
-// Shared by the forms of an approval request: loading the request, and building its page, which replaces a form that no
-// longer applies.
+// Helpers shared by the forms on an approval request. They load the request and build its page. That page is shown
+// instead of a form that can no longer be used, for example because another user acted first.
 
 import {type Deps, recordKinds, recordReadAccess} from '#core'
 import {forbidden, orNotFound} from '#lib'
@@ -68,7 +68,10 @@ export const buildGuardedApprovalFormOptions = (deps: Deps) => ({
 
 export const canRecallRequest = (decision: VisibleDecision): boolean => decision.state === 'open' && decision.isOwn
 
-/** The request named in the path, if this reader may know of it. */
+/**
+ * Loads the approval request whose ID is in the URL. Responds with 'not found' unless the user may read it or follow
+ * its progress.
+ */
 export async function loadDecisionFromPath(ctx: Ctx, deps: Deps): Promise<VisibleDecision> {
   return orNotFound(await findVisibleDecision(deps.db, ctx.state.caller.ability, idParam(ctx)))
 }

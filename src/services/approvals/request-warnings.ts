@@ -18,7 +18,10 @@ type RecordWarning = {
   result?: {subject: string; subjectId: string; ruleId: string; unitId: string | null; textWithoutValues: string}
 }
 
-/** `isUnfiltered`: the warnings will be stored and not shown, so they are not limited to what the caller may know. */
+/**
+ * Options for loading a record's warnings. Set `isUnfiltered` when they will be stored instead of shown. The result
+ * then includes warnings that the current user may not see.
+ */
 type WarningOptions = {lang: Lang; isUnfiltered?: boolean}
 
 export type SignerWarnings = {results: RecordWarning[]; doubt?: string | undefined}
@@ -33,8 +36,8 @@ declare module '#core' {
       options: WarningOptions,
     ): Promise<RecordWarning[]>
     /**
-     * Filters stored warnings to those whose `result` the user may see, and removes the values that the user may not
-     * see.
+     * Filters the warnings stored with an approval request for one user. A warning is kept only if the user may see the
+     * compliance result behind it. Values that the user may not see are removed from it.
      */
     visibleWarnings?(deps: Deps, ability: Ability, stored: RecordWarning[]): Promise<RecordWarning[]>
   }
@@ -91,8 +94,8 @@ export const loadApprovalRequestWarnings = async (
 })
 
 async function slipLines(deps: Deps, decision: VisibleDecision, {results, doubt}: SignerWarnings): Promise<string[]> {
-  // Confidential warnings are printed only on confidential requests, because people other than the user will handle the
-  // slip.
+  // Print confidential warnings only if the approval request itself is confidential. The current user may see them, but
+  // the printed routing slip passes through other people's hands.
   const printable = (await isSecretRequest(deps, decision)) ? results : results.filter(({isSecret}) => !isSecret)
   return [
     ...printable.map(({text}) => text),
@@ -102,7 +105,8 @@ async function slipLines(deps: Deps, decision: VisibleDecision, {results, doubt}
 }
 
 /**
- * Returns the warnings as the Thai lines of a routing slip, and whether the request differs from the records.
+ * Builds the Thai warning lines to print on an approval request's routing slip. `isOutdated` in the result is true if
+ * the submitted document no longer matches the current records.
  * @param stored the warnings that were stored when the request was decided
  */
 export async function buildRoutingSlipWarnings(

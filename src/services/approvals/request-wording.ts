@@ -12,7 +12,8 @@ import {loadApprovalKinds} from './decision.ts'
 export const requestDocumentName = (matter: string): string => `${matter}-request`
 
 /**
- * Options for building a request. With `requestId`, the wording that this earlier request was submitted with is used.
+ * Options for building an approval request's document. Pass the `requestId` of an earlier request to reuse the wording
+ * with which that request was submitted.
  */
 type BuildOptions = {names?: ApprovalRequest['names']; isCopy?: boolean; requestId?: string}
 

@@ -23,7 +23,7 @@ export async function findFormToAdvanceApproval(
   return {href: `${decisionPath(id)}/paper`, isAllowed, role: step.office}
 }
 
-/** Finds the form for the signature that a record waits for. */
+/** Finds the form for signing a record's pending approval request. Returns null if no request is pending. */
 export async function findPendingSignatureForm(
   subject: string,
   id: string,
@@ -34,8 +34,8 @@ export async function findPendingSignatureForm(
 }
 
 /**
- * Finds the form that withdraws a record's first approval, so that its date can be entered again. There is no such form
- * if the approval was signed on screen, or if another request has followed.
+ * Finds the form for withdrawing a record's first approval, so that the user can enter it again with the right date.
+ * Returns null if it was signed on screen rather than on paper, or if the record has a later approval request.
  */
 export async function findFormToCorrectSignature(
   subject: string,

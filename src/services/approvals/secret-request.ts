@@ -11,7 +11,10 @@ import type {DecisionTable} from './tables.ts'
 
 type Source = {db: Reader; modules: Module[]; clock?: Deps['clock']}
 
-/** Whether a request is secret by its kind, or because its record is. */
+/**
+ * Whether an approval request is confidential. It is if all requests of its type are, or if the record that it is about
+ * is confidential.
+ */
 export async function isSecretRequest(
   {db, modules}: Source,
   {matter, subjectId}: Pick<DecisionTable, 'matter' | 'subjectId'>,
@@ -51,7 +54,7 @@ export async function redactRequestForUser(
 async function needsReveal({db, modules, clock}: Source, ability: Ability, {matter, subjectId}: DecisionTable) {
   const kind = (await loadApprovalKinds(modules)).get(matter)
   if (!kind?.scanReaders) return false
-  // This permission distinguishes people from API tokens: every account has it, and no token does.
+  // Detect whether the caller is a person or an API token. Every user account has this permission, and no token does.
   const isPerson = can(ability, 'record', 'Decision', {isOwn: true})
   if (!clock || !isPerson) return true
   const readers = await kind.scanReaders({db, clock}, ability, subjectId)

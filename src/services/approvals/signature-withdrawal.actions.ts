@@ -86,8 +86,8 @@ async function reopenRecord(tx: Tx, deps: Deps, decision: DecisionTable): Promis
   await reopen(tx, subjectId)
   if (isIssuedState(decision.state))
     return registerApprovedOriginal(tx, deps, decision, {letter: null, signerChanges: null})
-  // The record may have been edited after the request was returned or rejected. Recording the signature again would put
-  // those edits into effect.
+  // Refuse if the record was edited after its approval request was returned or rejected. Otherwise, entering the
+  // signature again would approve edits that the signer never saw.
   if ((await findRequestTextDifferences(deps, tx.db, decision))?.length !== 0)
     throw conflict('decision.problem.editedSince')
 }

@@ -1,4 +1,5 @@
-// Connects an approval request to the signed original of the document that was archived when it was approved.
+// When a request is approved, its document is archived. These functions store and read details of that document's
+// signed paper copy, such as its number and the signer's handwritten changes.
 
 import {type Ability, type Deps, type Module, type Reader, type Tx, translator} from '#core'
 import {
@@ -16,7 +17,10 @@ import {isIssuedState, loadApprovalKind, loadApprovalKinds} from './decision.ts'
 import {isRecalledForSignerEdits} from './signer-changes.ts'
 import type {DecisionTable} from './tables.ts'
 
-/** Stores the number and the signer's changes with the request's archived document, if its kind has one. */
+/**
+ * Saves the registry number and the signer's handwritten changes with the archived document of an approved request.
+ * Does nothing if this type of request has no printed document.
+ */
 export async function registerApprovedOriginal(
   tx: Tx,
   deps: Deps,
@@ -73,8 +77,8 @@ export const listSignedScanUrls: NonNullable<Module['signedScans']> = async (dep
 }
 
 /**
- * Lists the scans of an approval that was given before the document was entered. They are attached to the record
- * instead of the request.
+ * Lists the scans of a document that was approved on paper before it was entered in Mukda. Such scans are attached to
+ * the approved record itself, not to its approval request.
  */
 async function scansOnRecord(deps: Deps, ability: Ability, decision: DecisionTable, signer: string | null) {
   const record = {subject: decision.subject, id: decision.subjectId}

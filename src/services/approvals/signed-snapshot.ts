@@ -1,6 +1,6 @@
-// Stores a snapshot of the appearance and warnings with a decided request, so that its memorandum prints as it was
-// signed. The memorandum is not archived as a finished sheet, because its text and warnings are filtered for each
-// reader.
+// Saves the document's appearance and the signer's warnings when an approval request is decided. Its memorandum can
+// then be printed later as it was signed. The rendered document cannot simply be archived, because its text and
+// warnings are filtered for each reader.
 
 import type {Deps, Tx} from '#core'
 import {type AssertSchemaAccepts, createImmutableJsonReader} from '#lib'
@@ -37,8 +37,8 @@ export async function buildSigningSnapshotJson(
   decision: DecisionTable,
   onPaper: boolean,
 ): Promise<string> {
-  // For a signature from paper the warnings are stored unfiltered, because the user who records it may see fewer
-  // warnings than the signer did.
+  // Warnings are normally limited to those that the current user may see. If the request was signed on paper, store all
+  // of them, because the user who records the signature may see fewer than the signer did.
   const options = {lang: 'th', isUnfiltered: onPaper} as const
   const {results, doubt} = await loadCurrentSignerWarnings({...deps, db: tx.db}, tx.caller, decision, options)
   const isSecret = await isSecretRequest({...deps, db: tx.db}, decision)
@@ -46,8 +46,8 @@ export async function buildSigningSnapshotJson(
     appearance: await readDocumentAppearanceSettings(tx.db, tx.today),
     warnings: {results: isSecret ? results : results.map(withoutSecretText), doubt},
   }
-  // `signedRequestId` marks a request that only stores handwritten corrections, and points to the request that was
-  // really signed. If this request is now signed on screen, it has its own signature, so the pointer is removed.
+  // A request that only stores a signer's handwritten corrections has no signature of its own. Its `signedRequestId`
+  // points to the request that was really signed. Signing on screen gives it its own signature, so remove that pointer.
   const names = {...parseNamesAtSubmission(decision), ...(!onPaper && {signedRequestId: undefined})}
   return JSON.stringify({...names, signedSnapshot: JSON.stringify(snapshot)})
 }

@@ -20,8 +20,9 @@ import {buildDecisionEvent} from './steps.ts'
 import type {DecisionStepTable} from './tables.ts'
 
 /**
- * Sets aside a request that was approved on paper. The request keeps its text, signatures and scans as evidence. The
- * caller returns its record to a draft. @throws Refusal forbidden unless the actor may withdraw that signature
+ * Withdraws an approval that was recorded from paper. The approval request keeps its text, signatures and scans as
+ * evidence. The caller must set the approved record back to draft.
+ * @throws Refusal forbidden unless the actor may withdraw that signature
  */
 export async function withdrawPaperApproval(tx: Tx, id: string, reason: string): Promise<void> {
   const decision = await lockVisibleDecision(tx, id)
@@ -33,7 +34,10 @@ export async function withdrawPaperApproval(tx: Tx, id: string, reason: string):
   tx.record({...buildDecisionEvent('changed-by-signer', decision), reason})
 }
 
-/** Returns a stored approval as the input of the form that records signatures from paper. */
+/**
+ * Converts an approval that is already recorded back into input for the 'signed on paper' form, so that the same
+ * signature can be recorded again.
+ */
 async function toPaperSignatureInput(
   {db}: Tx,
   deps: Deps,
@@ -46,16 +50,17 @@ async function toPaperSignatureInput(
     const {name} = await withPersonNameOnDate(deps, db, holder, signedOn)
     if (signedBy ? holder.accountId === signedBy : name === signedByName) return {...answer, signer: holder.id}
   }
-  // The second line of a delegate's signature is the delegate's post, followed by one word for the capacity.
+  // When someone signs on another's behalf, the signature's second line holds their position and then one word for the
+  // capacity in which they sign. Remove that last word to get the position.
   const [, postLine = ''] = readSignatureLines(step.signature ?? '[]')
   const signerPost = postLine.replace(/ \S+$/, '')
   return {...answer, signer: unlistedSignerOption, signerName: signedByName, signerCapacity: capacity, signerPost}
 }
 
 /**
- * The input for copying a withdrawn paper approval to a new request. `scan`, if given, is used instead of the old
- * scans. `facts` are the values that a second person compares with the scan; they are passed in because that person may
- * have no access to the draft.
+ * The input for copying a withdrawn paper approval to a new approval request. If `scan` is set, it replaces the old
+ * scans. `facts` lists the values that a second person must check against the scan. They are passed in because that
+ * person may not be able to open the draft.
  */
 type Repetition = {
   withdrawnId: string
@@ -65,8 +70,8 @@ type Repetition = {
 }
 
 /**
- * Records the signer, date and scans of a withdrawn approval on a new request with one step. The signature passes every
- * check of `recordPaperSignatures` again.
+ * Copies a paper approval (its signer, date and scans) from a withdrawn request to the new, single-step request that
+ * replaces it. The signature is validated again, as if it were newly entered.
  * @throws Refusal conflict; invalid
  */
 export async function copyPaperApprovalToNewRequest(
@@ -92,7 +97,7 @@ export async function copyPaperApprovalToNewRequest(
   await updateDecisionStep(tx.db, step.id, {sinceOn: signed.sinceOn})
 
   const files = scan ? [] : await filesOfRecord(tx.db, 'Decision', withdrawnId)
-  // Scans uploaded before the approval was recorded do not show the approval.
+  // Reuse only the scans uploaded when the approval was recorded, or later. Earlier scans do not show the approval.
   const scans = files.filter(({storedAt}) => storedAt >= (signed.recordedAt ?? ''))
   const reading = {...deps, db: tx.db}
   const stored = await Array.fromAsync(readFilesAsUploads(reading, scans.slice(0, 1))).catch(nullIfUnreadable)

@@ -13,8 +13,8 @@ import {blankNameLine, buildSignatureBlockLines, formatOfficePosition} from './s
 export type DocumentSigner = {id: string; office: Office; lines: string[]}
 
 /**
- * Lists today's possible signers for each office. If no one holds the first office, it is offered with its position and
- * a blank name.
+ * Lists the people who may sign today for each of `offices`, such as the governor. If nobody may sign for the first of
+ * them, the list gets a placeholder with that position's title and a blank name.
  */
 export async function listDocumentSigners(
   deps: Pick<Deps, 'abilityOf' | 'modules' | 'clock'>,

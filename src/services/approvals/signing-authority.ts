@@ -17,8 +17,8 @@ export type AuthorisedApprover = {
   capacity: SigningCapacity
   mandate: Mandate | null
   /**
-   * Set if the person may sign only because their delegated authority covers the units that the document affects. It
-   * does not cover the unit that the request belongs to.
+   * Set if the person's delegated authority covers the units that the document affects, but not the unit that owns the
+   * request. For example, a province-level document may affect only the agencies that a delegate oversees.
    */
   isByConcernedUnits?: true
 }
@@ -86,8 +86,9 @@ export async function listAuthorisedSigners(
 }
 
 /**
- * Lists the accounts that could sign on any date since the request reached this step. Only the arrival date and the
- * start dates of roles and mandates need to be checked.
+ * Lists the accounts that were authorised to sign this approval step on any day since the request reached it. A person
+ * gains that authority only when a role or mandate starts. It is therefore enough to check those start dates and the
+ * day of arrival.
  */
 export async function listAuthorisedSignersSinceArrival(
   params: AuthorityDeps,

@@ -48,9 +48,9 @@ export const buildDecisionStep = (
 })
 
 /**
- * Whether anyone is authorised to sign this approval step, either today or on the date when the request reached it. An
- * opinion step without a signer is skipped, so checking today too stops a submitter from bypassing a reviewer by
- * backdating the request.
+ * Whether anyone may sign this approval step, either today or on the date when the request reached it. A step that only
+ * asks for an opinion is skipped if no one can sign it. Today is checked too, so that a submitter cannot avoid a
+ * reviewer by backdating the request.
  */
 export async function stepHasEligibleSigner(
   tx: Tx,

@@ -11,8 +11,9 @@ declare module '#core' {
 }
 
 /**
- * An approval request as it was submitted. `content` is the frozen document and `contentHash` its SHA-256. `names` is
- * JSON with the frozen names by id, the letterhead names and, once decided, the `signedSnapshot`.
+ * An approval request. `content` is a snapshot of the document at submission, and `contentHash` is its SHA-256. `names`
+ * is JSON with the names in the document (by ID) and in its letterhead, as they were at submission. Once the request is
+ * decided, `names` also holds the `signedSnapshot`.
  */
 export type DecisionTable = {
   id: string
@@ -38,8 +39,8 @@ export type DecisionTable = {
   closedAt: string | null
   closedOn: string | null
   /**
-   * `differences` is JSON that lists how the records differed from the request when its signature was recorded.
-   * `toAmendSince` is the date since which an amendment is pending.
+   * The data in Mukda may no longer match a document by the time its signature is recorded. `differences` lists those
+   * mismatches as JSON. `toAmendSince` is the date since which the document has needed an amendment.
    */
   differences?: string | null
   toAmendSince?: string | null
@@ -67,7 +68,10 @@ export type DecisionStepTable = {
   amount: number | null
   proposedBy: string | null
   since: string | null
-  /** The day on which the request came to this office: the day the office before it signed. */
+  /**
+   * The date on which the request reached this step's approver, which is the date on which the previous approver
+   * signed.
+   */
   sinceOn: string | null
   outcome: StepOutcome | null
   words: string | null

@@ -11,23 +11,26 @@ import {buildApprovalRequest} from './request-wording.ts'
 import {buildDecisionEvent} from './steps.ts'
 
 /**
- * The entry which records that a document was signed on paper and its text typed into Mukda afterwards. `decisionId`
- * identifies the matching approval request, which may not be the latest one if a later request failed.
+ * Records that a document was signed on paper, and that its text was typed into Mukda afterwards. `decisionId` is the
+ * approval request for that text. It is not always the document's latest request, because a later one may have failed.
  */
 type TranscriptionEntry = PaperRecordTable & {decisionId?: string | null}
 
 /** Declares how to correct a type of record whose text may have been copied from a signed document. */
 export type TextCorrection = {
   path(id: string): string
-  /** Loads and locks the record. The `propose` permission also covers recording it from paper and correcting it. */
+  /**
+   * Functions that load or lock the record after checking the `propose` permission. Anyone who may submit the record
+   * for approval may also enter it from paper and correct it.
+   */
   records: {
     require(db: Reader, ability: Ability, id: string, action: 'propose'): Promise<unknown>
     lockForUpdate(tx: Tx, id: string, action: 'propose', version: null): Promise<unknown>
   }
   /**
-   * Finds the entry which records that the current text was typed in from a signed paper document. Returns undefined if
-   * the text was not.
-   * @throws Refusal conflict if the entry can no longer be withdrawn, since it then cannot be corrected either
+   * If the record's current text was typed in from a signed paper document, returns the entry that logged this.
+   * Otherwise returns undefined.
+   * @throws Refusal conflict if it is too late to withdraw that entry, and therefore too late to correct the text
    */
   entryOf(db: Reader, id: string): Promise<TranscriptionEntry | undefined>
   /**
@@ -47,7 +50,8 @@ const correctedRecords = new WeakMap<Tx, string>()
 export const isBeingCorrected = (tx: Tx, id: string): boolean => correctedRecords.get(tx) === id
 
 /**
- * Returns the paper entry from which a record's text was copied.
+ * A record's text may have been typed in from a document signed on paper. Returns the entry that registered that
+ * document in Mukda.
  * @throws Refusal conflict if the text did not come from paper
  */
 export async function requireSourcePaperEntry(
@@ -61,8 +65,8 @@ export async function requireSourcePaperEntry(
 }
 
 /**
- * Corrects a text that was copied from a signed document: runs `edit`, updates the frozen request and archives a new
- * edition.
+ * Corrects a mistake in text that was typed in from a signed document. `edit` changes the record. The snapshot stored
+ * with the approval request is then updated, and a new edition of the document is archived.
  * @throws Refusal not-found, forbidden, conflict, invalid
  */
 export async function correctTranscribedText(
@@ -97,7 +101,8 @@ export async function correctTranscribedText(
   const before = {title: decision.title, contentHash: decision.contentHash}
   tx.record({...buildDecisionEvent('text-corrected', decision), before, after, reason})
   await archiveCorrectedApproval(tx, deps, decision, {on: entry.doneOn, reason})
-  // The second person is shown the actual changes, and so need not rely on the stated reason.
+  // List the actual changes for the second person who verifies this correction, so that they need not trust the reason
+  // that the user gave.
   const facts = [
     {label: 'textCorrection.part', value: part},
     ...(await fieldFacts(tx, deps, events)),

@@ -1,4 +1,5 @@
-// Reuses a draft's edit forms under `<record>/correction`, to correct a text that was copied from a signed document.
+// Lets users fix mistakes in a text that was typed in from a signed paper document. The forms that edit a draft are
+// registered a second time for this, under `<record>/correction`.
 import {type Deps, type Reader, type Translate, translator} from '#core'
 import {orNotFound} from '#lib'
 import {assertNoPendingComparison, loadOnPaperHandler, type PaperRecordTable} from '#services/from-paper'
@@ -25,8 +26,8 @@ async function findPartLabel({modules}: Deps, db: Reader, entry: PaperRecordTabl
 }
 
 /**
- * Wraps `form` so that each form is registered twice: for editing the draft, and for correcting the signed text. A
- * form's `inCorrection` holds the overrides for the correction.
+ * Returns a version of `form` that registers each form twice. One copy edits a document's draft, and the other corrects
+ * its text after signing. Options in `inCorrection` apply to the second copy only.
  */
 export const withTextCorrection =
   <Base>(form: ReturnType<typeof formGroup<Base>>, deps: Deps, correction: TextCorrection) =>

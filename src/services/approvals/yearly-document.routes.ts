@@ -9,7 +9,7 @@ import {readDocumentApprovalRequests, type YearlyProposal, yearlyDocumentApprova
 type ProposalForms<Row> = {
   /** The route pattern of the document's page. */
   path: string
-  /** The prefix of the messages `form.proposal` and `form.paper`. */
+  /** The prefix of the translation keys for the two forms: `<messages>.form.proposal` and `<messages>.form.paper`. */
   messages: string
   subject: string
   /** The key of the handler that records this document as already signed on paper. */
@@ -18,7 +18,7 @@ type ProposalForms<Row> = {
   above(row: Row, t: Translate): Crumb[]
   /** The links that edit and print the draft. */
   draftLinks(row: Row, t: Translate): ReturnType<typeof buildDraftLinksNotice>
-  /** What the proposer should check before proposing. */
+  /** Returns the warnings to show before the user submits the document for approval. */
   warnings(row: Row, t: Translate): Promise<string[]>
   /** Returns the id of the approval request. */
   propose(tx: Tx, deps: Deps, id: string, input: YearlyProposal): Promise<string>

@@ -1,6 +1,6 @@
-// What the yearly documents have in common, such as the development plan and the closing sheet of the agreements.
-// The row of such a document only identifies it. Its approval requests hold the texts, states, dates and signatures,
-// and each request after the first approval is an amendment.
+// Shared code for documents that are approved once a year, such as the staff development plan and the year-end score
+// sheet. A document's own database row only identifies it. Its text, status, dates and signatures are stored in its
+// approval requests. Any request after the first approval is an amendment.
 import type {Reader, Translate} from '#core'
 import {conflict, type Problem} from '#lib'
 import type {Day} from '#thai'
@@ -42,7 +42,10 @@ export const validateAmendmentDay = (field: string, stated: Day, previousDay?: D
     ? [buildFieldError(field, 'decision.yearly.beforePrevious', {day: previousDay})]
     : []
 
-/** An amendment must give its reason in the note. The first proposal needs no note. */
+/**
+ * Requires a note giving the reason when an already approved document is submitted again as an amendment. Before the
+ * first approval, the note is optional.
+ */
 export const validateAmendmentReason = ({approved}: DocumentApprovalRequests, {note}: ApprovalRouting): Problem[] =>
   approved.length > 0 && !note ? [buildFieldError('note', 'form.required')] : []
 
@@ -52,8 +55,8 @@ export const validateAmendmentReason = ({approved}: DocumentApprovalRequests, {n
  * @throws Refusal conflict if an amendment has been submitted since
  */
 export function findPaperApproval({all, open, approved}: DocumentApprovalRequests, entry: {id: string}) {
-  // Ids increase over time, and a paper entry is written just before its request, so the request is the first with a
-  // greater id.
+  // Find the approval request that was created when this paper approval was entered. The request is stored just after
+  // the entry, and IDs increase over time. It is therefore the oldest request with an ID greater than the entry's.
   const request = all.findLast(({id}) => id > entry.id)
   if (open || !request || request !== approved[0]) throw conflict('decision.earlier.superseded')
   return {decisionId: request.id, previousDay: approved[1]?.closedOn}

@@ -45,7 +45,8 @@ async function deleteExpiredBackups(deps: Deps, folder: string): Promise<void> {
     days: await readSetting(deps.db, 'backup.kept', today),
     months: await readSetting(deps.db, 'backup.keptMonths', today),
   }
-  // The new backup is good, so the job must not fail: each retry would add another file.
+  // If an old backup cannot be deleted, only log a warning. The new backup has succeeded, and failing the job would
+  // make each retry write another backup file.
   for (const name of selectExpiredBackups(await listOwnBackups(deps, folder), today, retention))
     await rm(join(folder, name), {force: true}).catch((err) => deps.log.warn({err}, 'an old backup was not deleted'))
 }

@@ -35,7 +35,10 @@ export const literalMessage = (text: string): Message => ({key: 'monday.text', v
 
 const total = (all: readonly {count: number}[]): number => all.reduce((sum, {count}) => sum + count, 0)
 
-/** Builds the briefing's 'late' contribution, with one line for each agency that has overdue items. */
+/**
+ * Builds the lines for the briefing's section on overdue work. Each line names an agency and gives its number of
+ * overdue items.
+ */
 export const buildOverdueByAgencyBriefing = (
   list: string,
   href: string,

@@ -14,7 +14,7 @@ export type CalendarEntry = {
   key: string
   kind: 'meeting' | 'audit' | 'deadline'
   label: Message
-  /** Replaces `label` in English, where the values filled into it differ by language. */
+  /** The label for English readers. Set it if the values inserted into `label` differ between Thai and English. */
   english?: Message
   /** The name of the record, appended to the label in the entry's title. */
   about?: Message
@@ -48,8 +48,8 @@ type CalendarSource = {
 }
 
 /**
- * Labels a task's deadline as on the Today page, naming its record only if that name is public. Returns null for a
- * confidential task.
+ * Builds the calendar label for a task's deadline, in the same words as on the Today page. The label includes the name
+ * of the task's record only if that name is public. Returns null for a confidential task.
  */
 export const defaultDeadlineLabel = ({label, verb = label, about, isAboutPublic, secret, unlisted}: Task) =>
   secret || unlisted ? null : {label: verb, ...(about && isAboutPublic && {about})}

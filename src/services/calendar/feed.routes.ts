@@ -78,8 +78,8 @@ export function feedRoutes(router: Routes, deps: Deps): void {
     path,
     view: 'calendar/feed',
     model: (_, {state}, ctx) => feedPage(ctx, deps, state),
-    // This uses `handle` instead of `run`, so that a duplicate submission is reported: the link cannot be shown a
-    // second time.
+    // The new feed's link can be shown only once, so submitting the form twice must give an error. That is why this
+    // uses `handle`: with `run`, a duplicate submission would not be reported.
     handle: ({id}, _, {version, ctx}) =>
       transact(deps, getCallerWithSubmissionId(ctx), (tx) => createCalendarFeed(tx, id, version)),
     async respond({token}, _, ctx) {

@@ -38,7 +38,8 @@ export function removeSecretEnclosures(content: DispatchContent | null): Dispatc
   const enclosures = content?.enclosures.filter((each) => !isSecretEnclosure(each)) ?? []
   if (!content || (enclosures.length === 0 && !content.entry)) return null
   if (enclosures.length === content.enclosures.length) return content
-  // Stored files and scans are left out too, because they may contain the confidential enclosures.
+  // At least one enclosure is confidential and was removed from the email. Omit all stored files and scans too, because
+  // they may contain a copy of it.
   return {...content, enclosures: enclosures.map((each) => ({...each, isRedacted: true})), files: []}
 }
 

@@ -1,4 +1,4 @@
-// Sends a document by mail. A document marked secret is never sent, whatever its module offers.
+// Emails a document. A document marked secret is never sent, even if its module lists it among the outgoing documents.
 
 import {type Caller, type Deps, type Tx, translator} from '#core'
 import {
@@ -56,7 +56,10 @@ export const buildDispatchConcurrencyToken = (
 type DispatchInput = {accounts: string[]; addresses: string | null; stand: string | null}
 type Addressee = {name: string; address: string; accountId: string | null; content: DispatchContent}
 
-/** Makes the PDFs for `sendDocumentByMail` before its transaction begins. Refusals are left to that transaction. */
+/**
+ * Converts an email's attachments to PDF before `sendDocumentByMail` opens its transaction. A permission or validation
+ * error is ignored here, because `sendDocumentByMail` will report it.
+ */
 export async function preparePdfs(
   deps: Deps,
   caller: Caller,

@@ -26,7 +26,10 @@ export const listRecordDeliveries = (db: Reader, {subject, id}: DispatchRecordRe
 
 export const insertDispatch = (db: Writer, row: DispatchTable) => db.insertInto('dispatch').values(row).execute()
 
-/** Lists the dispatches whose outcome may still have to be logged, including failed emails that are being retried. */
+/**
+ * Lists the emailed documents whose final delivery status is not recorded yet. Includes failed emails that are being
+ * retried.
+ */
 export const listPendingDispatches = (db: Reader) =>
   withMail(db)
     .where('dispatch.state', 'in', ['waiting', 'failed'])
@@ -51,8 +54,8 @@ export async function updateDispatchStatus(
 }
 
 /**
- * Lists a sender's dispatches that the mail server has not accepted, unless the document was later resent to the same
- * account or to a manually entered address.
+ * Lists the documents that a user emailed but the mail server has not accepted. A document is left out if it was later
+ * sent again, either to the same account or to an address typed by hand.
  */
 export const listUndeliveredDispatches = cachedQuery(
   (db: Reader, {senderId, since}: {senderId: string; since: string}) =>

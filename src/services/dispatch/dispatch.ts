@@ -76,12 +76,15 @@ export type OutgoingDocument = {
   contentFor(ability: Ability | null): Promise<DispatchContent | null>
 }
 
-/** The mail server accepted a document for these recipients. */
+/**
+ * A successful emailing of a document: the mail server accepted the document `paper` for these `recipients` on the date
+ * `on`.
+ */
 type AcceptedDelivery = {id: string; paper: string; recipients: string[]; on: Day}
 
 /** The documents of one kind of record that may go by mail. */
 export type DispatchSource = {
-  /** The record's issued documents; none unless this caller may send them. */
+  /** Lists the record's issued documents that can be emailed. Returns an empty list if the user may not send them. */
   papers(deps: Deps, caller: Caller, id: string): Promise<OutgoingDocument[]>
   /** Locks a record that could be destroyed while its document is being sent. */
   lock?(tx: Tx, id: string): Promise<unknown>

@@ -1,4 +1,5 @@
-// Logs the mail server's result for each dispatch, in the trail and in the record's own list.
+// A job that records whether the mail server accepted each emailed document. The result goes into the audit trail and
+// into the record's delivery history.
 
 import {transact} from '#core'
 import {type JobRunner, scheduleJob} from '#services/jobs'

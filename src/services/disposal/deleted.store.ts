@@ -23,7 +23,10 @@ declare module '#core' {
   }
 }
 
-/** The record's province, and the fiscal year whose statistics included the record, if any. */
+/**
+ * Identifies the statistics in which a deleted record was counted: its province and fiscal year. The year is null if no
+ * year's statistics counted the record.
+ */
 type StatisticsScope = {unitId: string; fiscalYear: number | null}
 
 type Kind<Row> = {
@@ -33,8 +36,8 @@ type Kind<Row> = {
   /** Loads the record's text that is stored in other tables and may contain a person's name. */
   words?(row: Row, db: Reader): Promise<string[]>
   /**
-   * Deletes the record's dependent rows and the data that services store about it. Returns the province and year for
-   * the deletion marker.
+   * Deletes the record's dependent rows and the data that services store about it. Returns the record's province and
+   * year, which are kept so that statistics can show that a record was deleted.
    */
   clear(tx: Tx, row: Row): Promise<StatisticsScope>
 }

@@ -1,4 +1,5 @@
-// What a module declares about a kind of record, so that it can be put on a disposal list and destroyed.
+// The interface that a module implements for a record type, so that its old records can be listed for disposal and
+// destroyed.
 import type {Ability, Reader, Subject, Tx} from '#core'
 import type {Keys} from '#lib'
 import type {Day} from '#thai'

@@ -1,5 +1,5 @@
-// The stationery and numeral style (Thai or Arabic) for reprinting a signed document. They are needed when the document
-// is rendered from its stored text rather than served from the archive.
+// Determines how a signed document looked: its stationery, and whether it used Thai or Arabic numerals. This is needed
+// to reprint the document from its stored text instead of from an archived copy.
 import type {Deps, Reader} from '#core'
 import {filesOfRecord} from '#services/files'
 import {bangkokDay, type Day} from '#thai'

@@ -39,7 +39,10 @@ const maxTextWidth = (texts: Iterable<string>): number => {
   return most
 }
 
-/** Returns the width of a text's longest word, plus half a letter for words that consist only of wide letters. */
+/**
+ * Estimates the width, in letters, of a text's longest word. Half a letter is always added as a margin, in case the
+ * word's letters are all wide.
+ */
 const longestWord = (text: string): number => maxTextWidth(splitWords(text)) + 0.5
 
 const longestNumber = (texts: readonly string[]): number =>
@@ -74,7 +77,8 @@ export function calculateColumnWidths(
   const needs = columns.map((texts, at) => {
     const lines = texts.flatMap((text) => text.split('\n'))
     const number = longestNumber(texts)
-    // The first text of a column is its heading, which may wrap.
+    // Measure the widest part of each cell that cannot wrap. That is a whole line in a numeric column, and the longest
+    // word elsewhere. Row 0 is the heading, which may always wrap.
     const unbroken = texts.map((text, row) =>
       figures[at] && row > 0 ? maxTextWidth(text.split('\n')) : longestWord(text),
     )

@@ -1,4 +1,4 @@
-// The elements and classes that a print page may use inside its sheet; nothing else is allowed.
+// The allow-list of HTML elements and CSS classes for the content of a printed document.
 
 /** The classes allowed on each element. An element that is missing here cannot be in a document. */
 export const documentElements: Readonly<Record<string, readonly string[]>> = {

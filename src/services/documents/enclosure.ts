@@ -52,8 +52,8 @@ export async function loadLastEditionModel<Model>(db: Reader, kind: string, id: 
 type EnclosureOptions = {may?: (what: string) => boolean; fill?: RestrictedPassageTexts; withSeal?: boolean}
 
 /**
- * Loads the latest edition of an issued document as an enclosure. A withheld passage appears only if `may` allows it or
- * `fill` supplies its text.
+ * Loads the latest edition of an issued document, to enclose it with another document. Restricted passages are hidden
+ * by default. One is shown only if the `may` callback allows it or `fill` supplies its text.
  */
 export async function loadIssuedEnclosure(
   deps: Deps,

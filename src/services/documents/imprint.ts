@@ -29,7 +29,8 @@ export async function buildDocumentVerificationMark(
   main: DocumentElement,
   {site, withSeal}: ImprintOptions,
 ): Promise<DocumentVerificationMark | null> {
-  // A document that was reconstructed later gets no imprint, because it may differ from what was issued.
+  // Print no verification mark (QR code or hash) on a document that was reconstructed after it was issued. It may
+  // differ from the original.
   if (row.afterwards === 1) return null
   const seal = withSeal ? await buildTrailSealMarginLine(deps, row.id) : null
   // A confidential document gets no QR code, which would invite photographs and confirm a leaked copy as genuine.

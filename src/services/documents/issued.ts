@@ -107,7 +107,7 @@ export async function archiveIssuedDocument(
 }
 
 type ShowIssuedOptions = {
-  /** Whether the reader may read a withheld passage. */
+  /** Returns whether the user may read the restricted passage of the document that `what` identifies. */
   may?: (what: string) => boolean
   fill?: RestrictedPassageTexts
   /** If true, a new edition is being drafted, and the draft is shown unless an archived edition is requested. */
@@ -137,8 +137,8 @@ type ShowIssuedOptions = {
 }
 
 /**
- * Responds with the document as it was issued (`?edition=` for one that was corrected since), or with a draft while it
- * is not issued.
+ * Responds with a document's archived copy, or with a draft if it has not been issued yet. If it was corrected after
+ * being issued, the query parameter `edition` selects an earlier copy.
  */
 export async function showIssuedDocument(
   ctx: Ctx,

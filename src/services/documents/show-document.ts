@@ -47,7 +47,10 @@ export const wordMediaType = 'application/vnd.openxmlformats-officedocument.word
 /** Whether the request asks for a document's view model as JSON, instead of its page or Word file. */
 export const isDocumentJsonRequested = (ctx: Ctx): boolean => parseQueryParams(ctx).as !== 'word' && wantsJson(ctx)
 
-/** A page in `layouts/sheet`. `back` is the page its reader came from; the title also names the file. */
+/**
+ * The view model of a printable document (template `layouts/sheet`). `back` is the URL of the page to return to. The
+ * title is also used as the name of the downloaded file.
+ */
 export type DocumentPage = Page & {
   back: string
   /**
@@ -58,8 +61,8 @@ export type DocumentPage = Page & {
 }
 
 /**
- * Responds with the print page, with a Word file (`?as=word`), in either kind of digits (`?digits=`), or with
- * the model as JSON. They share one URL, so whoever may open the page may have the file.
+ * Responds with a document as a print page, as a Word file (`?as=word`) or as JSON. `?digits=` chooses Thai or Arabic
+ * numerals. All formats share one URL, so anyone who may open the page may also download the file.
  */
 export async function showDocument<Model extends DocumentPage>(
   ctx: Ctx,
@@ -113,7 +116,7 @@ export async function showCombinedDocuments(
 const secretTitle = 'เอกสารลับ'
 
 type Extras = {
-  /** The template of the page around the sheet, which may have buttons of its own. */
+  /** The template of the web page in which the printable document is embedded. That page may add its own buttons. */
   view?: string
   /**
    * The document's issue date. If the archived document does not say whether to use Thai numerals, the office's setting

@@ -9,7 +9,10 @@ declare module '#core' {
   }
 }
 
-/** A document as it was issued. A corrected one is a further `edition`, with its reason. */
+/**
+ * The archived copy of an issued document. Correcting the document adds a row with the next `edition` number and the
+ * `reason` for the correction.
+ */
 export type IssuedDocumentTable = {
   id: string
   /** The name of its `DocumentTemplate`. */
@@ -59,7 +62,10 @@ export type WordingTable = {
  */
 export type SignedOriginalTable = {
   id: string
-  /** The number and date, for an edition that was archived before the registry numbered it. */
+  /**
+   * The document's registry number and signature date. They are stored here if the document was archived before it
+   * received its number.
+   */
   letter: string | null
   signedOn: Day | null
   /** What the signer changed by hand, if anything. */

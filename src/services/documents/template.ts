@@ -22,7 +22,10 @@ export const readNamedRecords = createImmutableJsonReader('named records', z.arr
 export type BuiltDocument<Model extends DocumentPage = DocumentPage> = {
   model: Model
   named: NamedEntity[]
-  /** Makes the body editable. The office's wording then replaces `document` in the model. */
+  /**
+   * Set this to let the office edit the document's body text. The edited text then replaces the view model's
+   * `document`.
+   */
   wording?: Wording | undefined
   /**
    * The ID of the approval request with which the document was submitted, if any. The wording as of that submission is
@@ -45,21 +48,30 @@ export type DocumentAuthorAccess = {
    * - `frozen`: it cannot be edited, because the document has been submitted or signed.
    */
   stage: 'draft' | 'unsigned' | 'frozen'
-  /** Whether the author may read a withheld passage. By default the author may read none. */
+  /**
+   * Returns whether the user who edits the document may read the given restricted passage. If omitted, the user may
+   * read none of them.
+   */
   may?: (passage: string) => boolean
   fill?: RestrictedPassageTexts
-  /** Further rules for a typed wording and for the signer's changes, such as that neither names a petitioner. */
+  /**
+   * Extra validation for text that a user enters as the document's wording or as the signer's handwritten changes. For
+   * example, it can reject text that names a petitioner. Returns the error messages.
+   */
   checkText?: (text: string, asDefault?: boolean) => Message[]
   /**
    * The key of a message that explains why this author cannot currently see the scan or the signer's handwritten
    * changes. Null if the author can see them. Omitted if the document is never restricted in this way.
    */
   scanRefusal?: string | null
-  /** Runs in the transaction that has saved a wording, for a record that keeps a copy of its text. */
+  /**
+   * Called after the document's wording is saved, in the same transaction. Define it if the record keeps its own copy
+   * of the text, which must be updated.
+   */
   afterRewording?(tx: Tx): Promise<void>
   /**
-   * Set for a document of a confidential case. If an author saves its wording as the default, only that case's history
-   * shows who did so.
+   * Set if the document belongs to a confidential case. An author may save its wording as the default for other
+   * documents. The author's name then appears only in that case's history.
    */
   secretCase?: {
     /**
@@ -96,18 +108,27 @@ export type DocumentTemplate = {
   draw(deps: Deps, db: Reader, subjectId: string, on?: Day): Promise<BuiltDocument | null>
   /** Lists the documents that were issued but not archived, ordered by id and starting after the id `after`. */
   unkept(db: Reader, after: string, limit: number): Promise<UnarchivedDocument[]>
-  /** The document is always drawn from today's records. Its signed copies are listed beside it. */
+  /**
+   * Set if the document is always rendered from current records and never archived. Signed copies that users record are
+   * listed next to it.
+   */
   isNeverArchived?: boolean
   /**
-   * The `kind` of a recurring document's wording. Recording a signed copy resets the document's custom wording to the
-   * unit's default.
+   * For a document that is issued repeatedly, the key under which its custom wording is stored. Recording a signed copy
+   * resets that wording to the unit's default.
    */
   recurringKind?: string | undefined
   /** Returns this report's template for a reporting period, so that the wording editor previews the same period. */
   forPeriod?(period: DocumentPeriod, caller: Caller): DocumentTemplate
-  /** For a report that carries a balance forward: proposes the closing balance that a signed copy records. */
+  /**
+   * For a report whose closing balance becomes the next report's opening balance. Returns the balance on `day`, as the
+   * suggested value when the user records the signed copy.
+   */
   readClosingBalance?(db: Reader, subjectId: string, day: Day): Promise<ClosingBalance>
-  /** Lets the document's authors reword it and record its signed original. */
+  /**
+   * Checks that the user is one of the document's authors. Defining this hook lets those users edit the document's
+   * wording and record its signed paper original.
+   */
   requireAuthor?: DocumentAuthorGuard
   /**
    * Saves the registry number and date in the module's own record, and archives a new edition that shows them. If this

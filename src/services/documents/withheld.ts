@@ -1,15 +1,19 @@
-// Passages of an archived document that not every reader of it may read, such as what somebody earns.
+// Marks restricted passages in archived documents, such as a salary, and hides them from users who may not read them.
 import {translator} from '#core'
 
-/** Control characters, which nobody can type into a form, delimit a passage's name and its text. */
+/**
+ * A restricted passage is stored as `begin`, its name, `separator`, its text and `end`. These markers are control
+ * characters, so that users cannot type them into a form.
+ */
 const begin = '\u0001'
 const separator = '\u0002'
 const end = '\u0003'
 const passage = new RegExp(`${begin}([^${separator}]*)${separator}([^${end}]*)${end}`, 'g')
 
 /**
- * Marks text as a restricted passage with the given name. Around a pasted table the delimiters get their own lines,
- * because delimiters inside its cells would leave a broken table when the passage is removed.
+ * Wraps text in markers, so that it can be hidden from users who may not read `passageName`. If the text contains a
+ * pasted table, the markers go on their own lines. Markers inside table cells would leave a broken table when the
+ * passage is hidden.
  */
 export function markWithheld(passageName: string, text: string): string {
   const gap = text.includes('\t') ? '\n' : ''

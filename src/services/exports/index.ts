@@ -6,8 +6,8 @@ import {exportFileRecordKind} from './export-job.ts'
 declare module '#core' {
   interface Permissions {
     /**
-     * `rely` is checked before an exported file is downloaded. It passes if the user still has the role assignment
-     * (`grantId`) that they had when the file was created.
+     * The `rely` permission is checked before an exported file is downloaded. The user must still hold the role
+     * assignment (`grantId`) under which the file was created.
      */
     Export: 'read' | 'rely'
   }

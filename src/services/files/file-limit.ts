@@ -1,4 +1,5 @@
-// Writes the office's size limit at every file field. The setting is read only for pages with such a field.
+// Middleware that inserts the office's maximum upload size next to each file field of a rendered page. It reads that
+// setting only if the page has a file field.
 
 import type {Deps} from '#core'
 import {readSetting} from '#services/settings'

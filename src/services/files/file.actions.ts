@@ -32,7 +32,7 @@ export const chunkSize = 256 * 1024
 type FileReader = {db: Deps['db']; keys: Pick<Keys, 'file'>}
 
 export type NewFile = {
-  /** Given when the record needs the file's id before it is stored. */
+  /** The ID to store the file under. Pass it if the owning record needs to know the ID before the file is stored. */
   id?: string
   /** The file name that the uploader gave. The file type is detected from the content. */
   name: string
@@ -178,9 +178,9 @@ export function nullIfUnreadable(error: unknown): null {
 }
 
 /**
- * The content of a file, chunk by chunk. The last chunk is given out only when the hash of all of them is right, so a
- * file that was changed or cut short in the database never arrives complete.
- * @throws Refusal not-found; conflict: its key is lost; DamagedFile when the content is not what was stored
+ * Streams a file's content in chunks. The whole file's hash is verified before the last chunk is yielded, so an altered
+ * or truncated file is never delivered in full.
+ * @throws Refusal not-found; conflict: its encryption key is lost; DamagedFile when the content is not what was stored
  */
 export async function* streamFileContent({db, keys}: FileReader, id: string): AsyncGenerator<Buffer> {
   const file = orNotFound(await fileById(db, id))

@@ -9,8 +9,9 @@ import {sendFile} from './send-file.ts'
 import type {FileTable} from './tables.ts'
 
 /**
- * Registers `/files/<id>`, which serves a file to users who may read its record and everything that the file shows.
- * `?inline` displays an image in the browser, and `?pdf` returns an office file's PDF conversion.
+ * Registers the download route `/files/<id>`. The user must be allowed to read both the record that owns the file and
+ * all information in the file. `?inline` displays an image in the browser, and `?pdf` returns an Office document
+ * converted to PDF.
  */
 export function fileRoutes(router: Routes, deps: Deps): void {
   router.get('/files/:id', (ctx) => download(ctx, deps))

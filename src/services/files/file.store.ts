@@ -21,7 +21,10 @@ export async function readFileChunk(db: Reader, fileId: string, position: number
 
 export const fileById = (db: Reader, id: string): Promise<FileTable | undefined> => rowById(db, 'file', id)
 
-/** Whether the file's record is among the readable ones. */
+/**
+ * Whether the user may read the record to which a file is attached. `readable` is a subquery for the IDs of the records
+ * that the user may read.
+ */
 export async function isFileRecordReadable(db: Reader, id: string, readable: Expression<unknown>): Promise<boolean> {
   const row = await db
     .selectFrom('file')
@@ -110,7 +113,9 @@ export const markFileSealed = (db: Writer, id: string, sealed: Pick<FileTable, '
 const attachments = (db: Reader, subject: string) =>
   db.selectFrom('event').where('event.subject', '=', subject).where('event.type', '=', 'files.file.attached')
 
-/** Whether the record's history shows the name of a file, which may have been removed since. */
+/**
+ * Whether the record's audit trail reveals the name of any attached file. A file that was later removed still counts.
+ */
 export async function hasFileNamesInHistory(db: Reader, subject: string, subjectId: string): Promise<boolean> {
   const event = await attachments(db, subject)
     .innerJoin('eventPayload', 'eventPayload.eventId', 'event.id')
@@ -122,7 +127,7 @@ export async function hasFileNamesInHistory(db: Reader, subject: string, subject
   return event !== undefined
 }
 
-/** The records of a kind that have files, or once had. */
+/** Lists the records of one type that have or once had attachments. */
 export const recordsWithFiles = (db: Reader, subject: string) =>
   attachments(db, subject).select(['subjectId', 'unitId']).distinct().execute()
 

@@ -47,8 +47,8 @@ export const buildFileSearchText = (file: FileTable, text: string): string =>
 
 type RenderHooks = {
   /**
-   * Runs in the transaction that stores the file's rendition. `isChanged` is true if the pages differ from those of the
-   * previous rendition.
+   * Called in the transaction that stores the pages and text extracted from a file. `isChanged` is true if the pages
+   * differ from those of the previous extraction.
    */
   stored?(tx: Tx, file: FileTable, isChanged: boolean): Promise<void>
   progress?(done: number): void
@@ -159,7 +159,8 @@ function buildFailedResult(
   if (reason === 'other' || reason === 'unfaithful' || reason === 'linked') return {outcome: reason}
   const failures = (old?.failures ?? 0) + (reason === 'failed' ? 1 : 0)
   if (failures >= maxFailures) return {outcome: 'unfaithful', failures}
-  // If LibreOffice is disabled, the file is not marked as waiting, so that users do not expect pages to appear.
+  // Mark the file as waiting for conversion to PDF only if LibreOffice is enabled. Users would otherwise wait for pages
+  // that never appear.
   const outcome = config.libreOffice ? 'waiting' : 'other'
   return {outcome, failures, retryAt: addMs(clock.now(), retryAfterMs[reason])}
 }

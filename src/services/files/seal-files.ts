@@ -35,8 +35,8 @@ declare module '#core' {
      */
     filesReadable?: RecordKind['readable']
     /**
-     * Whether the record's files, or the file `fileId`, show something that the user may not see despite having access
-     * to the record.
+     * Returns true if a user who can read the record must still not open its files, because they show restricted
+     * information. If `fileId` is given, only that file is checked.
      */
     hidesFiles?(
       deps: {db: Reader; modules: Module[]; clock?: Deps['clock']},
@@ -46,7 +46,10 @@ declare module '#core' {
     ): Promise<boolean>
     /** Returns the name under which a file of this record type is downloaded, instead of its stored name. */
     downloadName?(db: Reader, file: FileTable, name: string): Promise<string>
-    /** Whether this record's files must be encrypted. The job `files.seal` encrypts those that were stored plain. */
+    /**
+     * Whether this record's files must be encrypted. The background job `files.seal` encrypts any that were stored
+     * unencrypted.
+     */
     isSecret?(deps: {db: Reader; modules: Module[]}, id: string): Promise<boolean>
   }
 }

@@ -55,7 +55,10 @@ const confirmations = new WeakMap<Actor, {id: string; name: string; recordedOn: 
  */
 export const getFormEntryDate = (tx: Tx): Day => confirmations.get(tx.actor)?.recordedOn ?? tx.today
 
-/** The name of the second person who is confirming this form, if there is one. */
+/**
+ * Some forms take effect only after a second user has checked them against the scanned document. Returns that user's
+ * name if this transaction is such a confirmation, and otherwise null.
+ */
 export const getScanVerifierName = (tx: Tx): string | null => confirmations.get(tx.actor)?.name ?? null
 
 /**
@@ -107,9 +110,9 @@ function hashEntries(matters: readonly EntryToCompare[]): string {
 }
 
 /**
- * Enforces the rule that a second person compares certain forms with the scanned document. On first submission, it
- * rolls the transaction back. On confirmation, it closes the comparison. As a transaction listener, it runs only after
- * the form has passed its own checks.
+ * Some forms take effect only after a second person has compared them with the scanned document. This listener rolls
+ * back such a form's first submission. When the second person confirms the form, it marks the comparison as done. It
+ * runs only after the form has passed its own validation.
  */
 export const scanVerificationGuardListener: Listener = {
   async listen(tx) {
@@ -119,7 +122,8 @@ export const scanVerificationGuardListener: Listener = {
       if (matters) throw new NotCompared(matters)
       return
     }
-    // Listeners may run several times in one transaction. An empty list means that this listener has already run.
+    // A listener may be called several times in one transaction. This one sets `entriesToCompare` to an empty list on
+    // its first call, so that later calls stop here.
     if (matters?.length === 0) return
     entriesToCompare.set(tx.db, [])
     const {digest} = await closeScanComparison(tx, confirmed.id, 'confirmed', {closedByName: confirmed.name})
@@ -144,8 +148,9 @@ export const secondPersonComparisonMiddleware: NonNullable<Module['middleware']>
 }
 
 /**
- * Stores a submitted form and its uploads for comparison, replacing the user's identical pending entry, if any.
- * @returns the path of the comparison's page
+ * Stores a submitted form and its uploads until a second person checks them against the scanned document. If this user
+ * already has an identical submission waiting, it is replaced.
+ * @returns the path of the page on which the check is made
  */
 async function storeComparison(tx: Tx, {keys}: Deps, {url, state}: Ctx, matters: EntryToCompare[]): Promise<string> {
   const {claim, isSecret, concerned, ...about} = matters.at(-1) as EntryToCompare
@@ -178,9 +183,9 @@ async function storeComparison(tx: Tx, {keys}: Deps, {url, state}: Ctx, matters:
 type Closing = Partial<Pick<ComparisonTable, 'closedByName' | 'reason'>>
 
 /**
- * Closes a pending comparison. A rejected or withdrawn entry keeps its form and scans as evidence. The calling code
- * must check the permission.
- * @throws Refusal conflict if the comparison is already closed
+ * Ends a second person's pending check of entered data against its scan. If the data was rejected or withdrawn, the
+ * submitted form and scans are kept as evidence. The caller must check the permission.
+ * @throws Refusal conflict if the check has already ended
  */
 export async function closeScanComparison(tx: Tx, id: string, state: ComparisonTable['state'], more: Closing = {}) {
   const row = await paperComparisonRows.locked(tx, id, null)
@@ -191,8 +196,8 @@ export async function closeScanComparison(tx: Tx, id: string, state: ComparisonT
 }
 
 /**
- * Confirms a comparison by resubmitting the stored form as the user who entered it. The calling code must check the
- * permission.
+ * Saves a pending paper entry after a second person has checked it against the scan. It does so by resubmitting the
+ * stored form as the user who first entered it. The calling code must check the permission.
  * @throws Refusal conflict if the form would no longer be accepted
  */
 export async function confirmScanComparison(
@@ -218,8 +223,8 @@ export async function confirmScanComparison(
   const {confirmed: _, ...body} = form.body
   const caller = {...ctx.state.caller, actor, ability: await deps.abilityOf(actor)}
   await replayFormSubmission(deps, ctx, form.url, {caller, uploads, body: {...body, submission: id}}).catch((error) => {
-    // The original error is replaced, because it is meant for the user who entered the form and may reveal data that
-    // the second person may not read.
+    // The saved form is resubmitted as its original author, but any error goes to the user who verifies the scan.
+    // Replace it with a generic error, because it may reveal data that this user may not read.
     throw error instanceof Refusal && error.kind !== 'busy' ? conflict('paperComparison.problem.overtaken') : error
   })
 }

@@ -15,7 +15,10 @@ import {
 import {loadOnPaperHandler} from './paper-record.ts'
 import {isSamePerson} from './signer.ts'
 
-/** Builds a query for all comparisons, latest first. */
+/**
+ * Builds a query for all scan comparisons, latest first. In a comparison, a second person checks a submitted form
+ * against the scanned paper document.
+ */
 export const selectPaperComparisons = (db: Reader) => db.selectFrom('paperComparison').selectAll().orderBy('id', 'desc')
 
 export const listPendingComparisons = (db: Reader, columns: Partial<ComparisonTable>) =>
@@ -37,8 +40,9 @@ async function canReadRecord(deps: Deps, caller: Caller, row: ComparisonTable): 
 }
 
 /**
- * Returns the first role that qualifies the caller as the second person. The caller must be outside the unit that made
- * the entry, and not personally affected.
+ * Returns the first role in which the caller may verify a paper signature that someone else entered, by comparing it
+ * with the scan. Returns undefined if there is none. The verifier must be outside the unit that made the entry, and
+ * must not be personally affected.
  */
 async function comparingRole({db}: Deps, {actor, ability}: Caller, {excluded, unitId}: ComparisonTable) {
   const {people, roles} = readJson(excluded)
@@ -56,9 +60,9 @@ const hidesScans = async (deps: Deps, {ability}: Caller, {subject, subjectId}: C
   (await recordKinds(deps).get(subject)?.hidesFiles?.(deps, ability, subjectId)) === true
 
 /**
- * Checks whether the caller can be the second person who compares an entered form with its scan, and returns null if
- * not. `isEntitled` means that the caller needs no request to do so. `rank` is the order in which candidates are asked:
- * 0 for those who may open the scans anyway, then the fallback candidates.
+ * Checks whether this user may verify someone else's data entry against the scanned document. Returns null if not.
+ * `isEntitled` means that they may do so without being asked. Candidates with the lowest `rank` are asked first, and
+ * rank 0 means that they can already open the scans.
  */
 async function assessCandidate(deps: Deps, caller: Caller, row: ComparisonTable) {
   const role = await comparingRole(deps, caller, row)
@@ -74,7 +78,10 @@ async function assessCandidate(deps: Deps, caller: Caller, row: ComparisonTable)
   }
 }
 
-/** Yields a `Caller` with today's permissions for each account that holds a role which can compare entries. */
+/**
+ * Yields a `Caller`, with today's permissions, for each account whose role allows it to check an entered paper document
+ * against its scan.
+ */
 async function* comparingAccounts(deps: Deps, {hasSignedIn = false} = {}): AsyncGenerator<Caller> {
   const today = deps.clock.today()
   const accounts = await deps.db
@@ -91,10 +98,10 @@ async function* comparingAccounts(deps: Deps, {hasSignedIn = false} = {}): Async
 }
 
 /**
- * Returns whether to ask a candidate of this rank to compare an entered form with its scan. To limit who sees a
- * restricted document, a fallback candidate is asked only if no better-ranked candidate is available. The governor is
- * not treated as available, because governors seldom sign in. Neither is the signer, who must not be the only person
- * able to confirm their own document.
+ * Whether to ask this user to check a form against its scan. Users of rank 0 are always asked. To limit who sees a
+ * restricted document, others are asked only if nobody of a better (lower) rank is available. The governor does not
+ * count as available, because governors seldom sign in. Nor does the signer, who must not be the only person able to
+ * confirm their own document.
  */
 async function isAskedToCompare(deps: Deps, {actor}: Caller, row: ComparisonTable, rank: number): Promise<boolean> {
   if (rank === 0) return true
@@ -107,9 +114,9 @@ async function isAskedToCompare(deps: Deps, {actor}: Caller, row: ComparisonTabl
 }
 
 /**
- * Returns the user's access flags for a comparison, or null if the user may not know of it. A user who is asked to
- * compare may open the scans while the entry is pending, but gains no access to restricted amounts and scores or to the
- * record itself.
+ * Returns what the user may see and do in a comparison (a second person's check of entered data against its scan).
+ * Returns null if the user may not know that it exists. A user who is asked to do the check may open the scans while it
+ * is pending. This gives no access to restricted amounts and scores, or to the record itself.
  */
 async function loadComparisonAccess(deps: Deps, caller: Caller, row: ComparisonTable) {
   if (caller.actor.token) return null
@@ -117,7 +124,8 @@ async function loadComparisonAccess(deps: Deps, caller: Caller, row: ComparisonT
   const candidacy = await assessCandidate(deps, caller, row)
   const isAsked = candidacy !== null && (await isAskedToCompare(deps, caller, row, candidacy.rank))
   const mayCompare = isAsked || candidacy?.isEntitled === true
-  // The head of the unit that made the entry can see it too, because they may have to find a second person.
+  // The head of the unit that entered the document may also see that it awaits verification. They may have to find
+  // someone to check it against the scan.
   const {roles} = readJson(row.excluded)
   const isHead = hasRole(caller.actor, ...usualScanVerifierRoles.filter((role) => roles.includes(role)))
   if (!(isTypist || mayCompare || isHead)) return null
@@ -127,7 +135,10 @@ async function loadComparisonAccess(deps: Deps, caller: Caller, row: ComparisonT
   return {isTypist, isAsked, mayCompare, reads, seesPaper, seesScans: seesPaper || (isAsked && row.state === 'waiting')}
 }
 
-/** Filters comparisons to those that the user may know of, and adds the user's access flags to each. */
+/**
+ * A comparison is a second person's check of entered data against a scan. This keeps the comparisons that the user may
+ * see, and adds flags for what the user may do with each.
+ */
 export async function filterVisibleComparisons(deps: Deps, caller: Caller, rows: readonly ComparisonTable[]) {
   const found = []
   for (const row of rows) {

@@ -81,8 +81,8 @@ export const paperComparisonRows = withEvents('paperComparison', {
 export const usualScanVerifierRoles = [...overseerRoles, 'deputy-governor'] as const satisfies Role[]
 
 /**
- * The role that verifies a scan as a last resort. In the smallest office, no one else is left when one of the two
- * oversight officers records a matter that concerns the other.
+ * The role that checks a paper entry against its scan when no one else may. The smallest office has only two oversight
+ * officers. If one of them enters a document about the other, neither may verify it.
  */
 export const fallbackScanVerifierRole = 'committee-secretary'
 
@@ -99,7 +99,10 @@ export const scanVerifierRoles = [
   fallbackScanVerifierRole,
 ] as const satisfies Role[]
 
-/** Groups of roles that work in the same unit. A unit's head cannot be the second person for the unit's own staff. */
+/**
+ * Groups of roles that work in the same unit. A unit's head may not verify a paper document that the unit's own staff
+ * entered.
+ */
 export const sameUnitRoleGroups: Role[][] = [
   ['hr-head', 'hr-officer'],
   ['chief-auditor', 'auditor'],

@@ -43,7 +43,8 @@ async function lockForUpdate(tx: Tx, deps: Deps, id: string, version: number) {
 }
 
 /**
- * Removes the wrong scans and stores the new scans, also for other entries that shared a wrong scan.
+ * Replaces scans that were attached by mistake to the entry for a signed paper document. Other entries that use one of
+ * those files get the new scans too.
  * @returns the entry's `scans` after the correction
  */
 async function replaceWrongScans(tx: Tx, deps: Deps, entry: PaperRecordTable, input: Correction): Promise<string> {

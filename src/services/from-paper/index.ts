@@ -60,7 +60,8 @@ export const fromPaper: Module = {
     allow('list', 'PaperRecord', {
       provinceId: {$in: provinces('chief-auditor', 'auditor', 'governor', 'head-of-office')},
     })
-    // Only signed-in users get the permissions below, so that no API client learns that a complaint case exists.
+    // API tokens do not get `inspect` or `compare`. These permissions cover entries about secret records, and could
+    // reveal that a complaint case exists.
     if (actor.kind !== 'account' || actor.token) return
     allow('inspect', 'PaperRecord', {provinceId: {$in: provinces('chief-auditor', 'auditor')}})
     allow('compare', 'PaperRecord', {provinceId: {$in: provinces(...scanVerifierRoles)}})

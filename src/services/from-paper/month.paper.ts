@@ -118,8 +118,8 @@ export async function showMonthlySignatureSheet(ctx: Ctx, deps: Deps): Promise<v
     .where('signer', 'is not', null)
     .where('recordedOn', 'like', `${month}-%`)
   const all = await markSecretRows(deps, await applyDisclosureRules(deps, ability, await signed.execute()))
-  // This sheet goes to the governor. A secret document that concerns the governor is signed by the holder of a
-  // different post, so secret documents signed in other posts are omitted.
+  // This sheet goes to the governor, who must not see secret documents about themselves. Those are always signed by
+  // someone else. A secret document is therefore omitted if its signer holds a post other than governor.
   const shown = all.filter(({signerOffice: office, access}) =>
     access === 'secret' ? office === 'governor' || office === null : office !== 'unit-head',
   )

@@ -115,8 +115,9 @@ export async function markFromPaper(
 }
 
 /**
- * Registers a signature for a record that stores its own signer and scan. The signature is validated and listed as in
- * `markFromPaper`, but the record's page is not marked.
+ * Registers a handwritten signature for a record that stores the signer and scan itself. Like `markFromPaper`, it
+ * validates the signature and adds it to the list of paper entries. Unlike `markFromPaper`, it does not label the
+ * record's page as entered from paper.
  * @throws Refusal invalid for an unauthorised signer
  */
 export async function recordSignatureWithoutPageNotice(
@@ -141,8 +142,9 @@ type EntryReplacement = {
 }
 
 /**
- * Withdraws an entry and records it again with the same scans, after its signed text was corrected. The signature
- * checks and the auditors' list then treat the correction like a manual withdrawal and re-entry.
+ * Called after correcting the text typed in from a signed paper document. Withdraws the document's entry and creates a
+ * new one with the same scans. The signature checks and the auditors' list then treat it as if the user had withdrawn
+ * and re-entered it.
  * @throws Refusal conflict; invalid
  */
 export async function replacePaperEntry(tx: Tx, deps: Deps, entry: PaperRecordTable, again: EntryReplacement) {
@@ -183,14 +185,15 @@ export async function logBackdatedActionForAuditors(
 }
 
 /**
- * Adds each past date typed into a form to the auditors' list of late entries. To find the records that a date belongs
- * to, it looks for the date in the audit events that the form produced. If no event contains the date, it uses the
- * events of the same type as the first event.
+ * Adds each past date entered in a form to the auditors' list of late entries. The affected records are taken from the
+ * form's audit events, using the type of the first event that contains the date. If no event contains it, the type of
+ * the form's first event is used.
  */
 export async function recordBackdatedEntries(tx: Tx, days: readonly Day[], events: readonly NewEvent[]): Promise<void> {
   const acts = events.filter(({type}) => !/^(files|paper|trail)\./.test(type))
   for (const doneOn of days) {
-    // Skip a date that the action has already added to the list.
+    // Skip this date if the action has already recorded a paper entry for it. It would otherwise appear twice in the
+    // auditors' list of backdated entries.
     if (events.some(({after}) => after?.paperDay === doneOn)) continue
     const first = acts.find(({after = {}}) => Object.values(after).includes(doneOn)) ?? acts[0]
     const byRecord = new Map(acts.filter(({type}) => type === first?.type).map((event) => [event.subjectId, event]))
@@ -234,8 +237,8 @@ export async function withdrawPaperEntries(
 }
 
 /**
- * Restores the latest entry recorded from paper when a module reinstates the record. Earlier entries stay withdrawn,
- * because corrections replaced them.
+ * Restores the withdrawn entry that says a record was handled on paper. A module calls this when it reinstates the
+ * record. Only the latest entry is restored, because earlier ones were replaced by corrections.
  */
 export async function restoreLatestPaperEntry(
   tx: Tx,

@@ -37,7 +37,10 @@ export const findLatestPaperEntry = (db: Reader, {subject, id}: {subject: string
     .orderBy('id', 'desc')
     .executeTakeFirst()
 
-/** Lists the entries that share a scan. One document can concern several records. */
+/**
+ * Lists the paper entries of the same action type that have the scan `fileId` attached. There can be several, because
+ * one signed document can cover several records.
+ */
 export const listPaperEntriesSharingScan = (db: Reader, {act}: PaperRecordTable, fileId: string) =>
   db.selectFrom('paperRecord').selectAll().where('act', '=', act).where('scans', 'like', `%"${fileId}"%`).execute()
 
@@ -87,8 +90,8 @@ export async function hasEntrySignedBy(db: Reader, actor: Actor): Promise<boolea
 }
 
 /**
- * Returns a row if a record has any entry from paper or any scan comparison. Most records have neither, so their pages
- * need only this query.
+ * A quick check for whether a record has any action entered from a paper document, or any request to verify a scan.
+ * Returns a row if so. Most records have neither, so their pages can skip the detailed queries.
  */
 export const findAnyPaperEntry = cachedQuery((db, {id}: {id: string}) =>
   db

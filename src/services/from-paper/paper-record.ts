@@ -43,8 +43,8 @@ declare module '#core' {
   }
   interface Permissions {
     /**
-     * `inspect` also allows seeing how late secret records were entered. `compare` allows verifying a scan as the
-     * second person.
+     * Permissions on actions that were done on paper and entered later. `inspect` lets a user see the entry delay even
+     * for secret records. `compare` lets a user check someone else's entry against its scan.
      */
     PaperRecord: 'list' | 'inspect' | 'compare'
   }
@@ -71,13 +71,16 @@ export type PaperEntryTarget = Pick<PaperRecordTable, 'subjectId' | 'unitId'> & 
 export type OnPaperHandler = {
   /** The message key that describes the act, such as 'Signed by both sides'. */
   label: string
-  /** The record's subject type. Anyone who may read the record also sees the entry and its scans. */
+  /**
+   * The type of record that the paper document concerns, as named in permissions. Anyone who may read that record can
+   * also see the document's entry and scans.
+   */
   subject: string
   /** Returns a more specific `label` for one record. The label must not reveal the record's content. */
   labelOf?(deps: Pick<SignerCheckContext, 'db' | 'modules'>, subjectId: string): Promise<string | undefined>
   /**
-   * Returns a title by which the signer can recognise the document on the monthly sheet. The user who prints the sheet
-   * may have no access to the record.
+   * Returns the document's title for the monthly list of paper documents, so that the signer can recognise it. Note
+   * that the user who prints the list may have no access to the record.
    */
   titleOf?(deps: Deps, entry: PaperRecordTable, t: Translate): Promise<string | undefined>
   /**
@@ -86,8 +89,9 @@ export type OnPaperHandler = {
    */
   power?(typing: SignerCheckContext, on: PaperEntryTarget): Promise<SigningPolicy>
   /**
-   * Returns whether the caller may read the item to which a scan comparison is attached (`SigningPolicy.about`). Needed
-   * only if that item is not a registered record type, and so has no standard access check.
+   * When a second user verifies a paper entry against its scan, the check belongs to the record in
+   * `SigningPolicy.about`. This returns whether the caller may read that record. Implement it only for unregistered
+   * record types, which have no standard access check.
    */
   readsAbout?(deps: Deps, caller: Caller, id: string): Promise<boolean>
   /**
@@ -99,7 +103,11 @@ export type OnPaperHandler = {
   questions?(db: Reader, entry: PaperRecordTable, facts: PaperDocumentDetails): Promise<Message[]>
   /** Locks the record and writes the corrected facts into it. @throws Refusal invalid at `doneOn`; conflict */
   correct?(tx: Tx, entry: PaperRecordTable, facts: PaperDocumentDetails, deps: Deps): Promise<void>
-  /** Locks the record and returns it to its state before the act. @throws Refusal conflict, saying what to undo first */
+  /**
+   * Undoes an action that was entered from a signed paper, such as an approval. Locks the affected record and restores
+   * its earlier state.
+   * @throws Refusal conflict, saying what to undo first
+   */
   withdraw?(tx: Tx, entry: PaperRecordTable, reason: string, deps: Deps): Promise<void>
   /** The parts of the signed text, each with the form that corrects a copying error in it. */
   parts?(db: Reader, entry: PaperRecordTable, t: Translate): Promise<{label: string; href: string}[]>

@@ -30,9 +30,15 @@ export type SignerOptions = {
   holder?: AuthorisedSigner | undefined
   /** Scans that are stored already, for a second person to compare. */
   fileIds?: string[]
-  /** Extra details shown to the second person, in addition to the signing policy's `facts`. */
+  /**
+   * Extra details for the second person who checks the entry against its scan. They are shown after the signing
+   * policy's own `facts`.
+   */
   facts?: SigningPolicy['facts']
-  /** The message key for the title of the scan comparison, in place of the act's label. */
+  /**
+   * The message key of the title shown to the second person who checks the entry against its scan. Defaults to the
+   * label of the recorded action.
+   */
   label?: string
 }
 
@@ -52,8 +58,9 @@ function recordAlertOnce(tx: Tx, event: NewEvent): void {
 }
 
 /**
- * Validates the signer of an entry. If the recording user has an interest in the document, the whole form waits for a
- * second person. Otherwise an unverified signer raises an alert, as does a signing policy with an `alert`.
+ * Validates the signer of a paper document that a user is recording. If the user has a personal interest in the
+ * document, the form takes effect only after a second person checks it. Otherwise it takes effect at once, with an
+ * alert if the signer cannot be verified or the signing policy asks for one.
  * @returns the entry's signer and verification columns
  * @throws Refusal invalid at the signer's field
  */

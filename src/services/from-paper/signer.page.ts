@@ -45,7 +45,8 @@ export const formatSignerNote = ({unverified, comparedByName: name}: PaperRecord
     .join(' · ') || null
 
 /**
- * Loads verification notes for a page that displays the signers of these records itself.
+ * Loads the notes to show beside paper signatures on these records: that the signer is unverified, or who checked the
+ * scan. Use it on a page that displays the signers in its own layout.
  * @returns a function that finds the note for a signer's name and date
  */
 export async function loadSignerNotes(db: Reader, subjectIds: string[], t: Translate) {

@@ -15,7 +15,8 @@ export async function findPeopleNamedInText(db: Reader, text: string, day: Day) 
       sql<SqlBool>`(former_names is not null or instr(${normalisePersonName(text)}, lower(replace(first_name, ' ', ''))) > 0)`,
     )
     .execute()
-  // A role revoked with immediate effect was still held for part of that day.
+  // Leave out accounts whose role as an approver ended on `day`. Even if it was revoked with immediate effect, they
+  // held it for part of that day.
   const formerHolders = db
     .selectFrom('roleGrant')
     .select('accountId')

@@ -8,9 +8,9 @@ import {findPeopleNamedInText} from './signer.store.ts'
 export type PersonIdentity = {name: string; accountId?: string | null; officialId?: string | null}
 
 /**
- * A person who may sign. `id` is the account id, or else the official id. `mandate` is set if the person signs on
- * behalf of the office holder. `isByConcernedUnits` marks a delegation that covers only some agencies; such a signer is
- * no evidence of who held the office on that date.
+ * A person who may sign a document. `id` is their account ID, or else their official ID. `mandate` is set if they sign
+ * on behalf of the office holder. `isByConcernedUnits` means that this delegation covers only some agencies. Such a
+ * signer must not be used to infer who held the office.
  */
 export type AuthorisedSigner = PersonIdentity & {
   id: string | null
@@ -25,7 +25,10 @@ export type AuthorisedSigner = PersonIdentity & {
  */
 export type SignerCheckContext = Pick<Deps, 'abilityOf' | 'modules' | 'clock'> & {db: Reader; actor: Actor}
 
-/** The people who have an interest in a document, and the details that a second person needs to verify its scan. */
+/**
+ * Describes who has a personal interest in a signed paper document, which limits who may sign or verify it. Also holds
+ * the details that a second user checks against the scan.
+ */
 export type DocumentInterestedParties = {
   /**
    * The people whom the document concerns. They may neither sign nor verify it, and if they record it, a second person
@@ -33,19 +36,21 @@ export type DocumentInterestedParties = {
    */
   concerned?: readonly PersonIdentity[]
   /**
-   * The people who appear in a list in the document. They may not sign it, and need a second person if they record it.
-   * Unlike the people in `concerned`, they may verify the scan: a salary round lists every possible verifier, so no one
-   * else would be left.
+   * The people who appear in a list within the document, such as the officials in a salary round. They may not sign it,
+   * and if one of them records it, a second person must verify it. Unlike those in `concerned`, they may be that second
+   * person. Otherwise nobody could verify a salary round, which lists every possible verifier.
    */
   listed?: readonly PersonIdentity[]
   /**
-   * True if the document concerns the recording user's pay or their own unit's duty, so that a second person must
-   * verify it.
+   * True if the user who records the document has a stake in it: it concerns their own pay, or a duty of their own
+   * unit. A second person must then verify it.
    */
   isOwnMatter?: boolean
-  /** The alert raised on the record if the document takes effect without a second person. */
+  /**
+   * The alert to raise if the paper document takes effect without a second person having checked it against its scan.
+   */
   alert?: Alert | undefined
-  /** The details entered in addition to the signer and date. */
+  /** What the user entered about the paper document besides its signer and date, as labelled values. */
   facts?: {
     /** A message key. */
     label: string
@@ -53,17 +58,17 @@ export type DocumentInterestedParties = {
     /** If true, this detail is also shown to users who may not open the scan. */
     isPublic?: boolean
     /**
-     * True if this detail only repeats part of `document`. A new release can add such a detail without making the forms
-     * that await verification look changed.
+     * True if this detail already appears in `document`. It is then ignored when checking whether a form that awaits
+     * verification has changed. A new Mukda release can therefore add such details safely.
      */
     repeatsDocument?: boolean
   }[]
   /** The text that the user claims was signed, as the view model of `partials/paper/document`. */
   document?: object
   /**
-   * The existing record on which the pending scan verification is shown. Needed when the form itself creates the signed
-   * record, which does not exist until the scan is verified. Access to the existing record's files must be as
-   * restricted as the scan requires.
+   * The record whose page shows that a scan is awaiting verification. Set it if the form creates a new record, because
+   * that record does not exist until the scan is verified. Choose a record whose files only people who may see the scan
+   * can open.
    */
   about?: {subject: string; subjectId: string; href: string}
 }
@@ -71,11 +76,14 @@ export type DocumentInterestedParties = {
 export type SigningPolicy = DocumentInterestedParties & {
   /** Lists the people authorised to sign on a date, the usual signer first. */
   holders(day: Day): Promise<AuthorisedSigner[]>
-  /** If the head of this agency on that date is unknown, any of its officials is accepted as an unverified signer. */
+  /**
+   * The agency whose head should sign. If Mukda does not know who headed it on the signing date, any official of the
+   * agency is accepted, and the signer is marked as unverified.
+   */
   agencyId?: string | undefined
   /**
-   * Lets an authorised signer enter their own paper signature. Meant for documents that make no decision about anyone
-   * else.
+   * Allows the person who signed a paper document to also be the user who enters it in Mukda. Set it only for documents
+   * that decide nothing about other people.
    */
   allowsTypist?: boolean
   /** Accepts an official without signing authority as an unverified signer, instead of rejecting the name. */
@@ -111,8 +119,9 @@ export function findSignerConflict(
 }
 
 /**
- * The result of looking up a signer. With neither `holder` nor `problem`, the name is accepted as unverified.
- * `isOutsider` means that an unknown name was expected, because an outside authority signs.
+ * The result of looking up the name entered as a paper document's signer. `holder` is the authorised signer who was
+ * found, and `problem` is a reason to reject the name. If neither is set, the name is accepted as unverified.
+ * `isOutsider` means that an outside authority signs, so an unknown name is expected.
  */
 export type SignerIdentification = {holder?: AuthorisedSigner; problem?: Message; isOutsider?: boolean}
 

@@ -9,8 +9,8 @@ export type Responsibility = {
   id: string
   label: string
   /**
-   * Returns whether this item is the same responsibility as an earlier item, identified by its Thai label. Some items
-   * get a new id when they are handed over, so ids cannot be compared.
+   * Returns whether this responsibility is the one that was earlier listed under the given Thai label. IDs cannot be
+   * compared, because some responsibilities get a new ID when they are handed over.
    */
   continues?(label: string): boolean
   href: string
@@ -25,8 +25,8 @@ export type Responsibility = {
 }
 
 /**
- * The transfer of one responsibility. `day` is the successor's start date. `to` is null only for a type with
- * `mayLapse`.
+ * The transfer of one responsibility to a successor, who starts on `day`. `to` is null if the responsibility ends
+ * without a successor, which only types with `mayLapse` allow.
  */
 export type ResponsibilityTransfer = {
   id: string
@@ -43,20 +43,20 @@ export type ResponsibilityKind = {
   /** The message key of the heading for this type of responsibility. */
   label: string
   /**
-   * The columns that name the responsible person, as `table.column`. A test looks for such columns that no
-   * responsibility type covers.
+   * The database columns that store who has this responsibility, each as `table.column`. A test uses this list to find
+   * columns that name a responsible person but are not covered by any handover.
    */
   columns: readonly string[]
   /**
-   * Set if the records have effective dates, so that a transfer is written immediately and applies from the handover
-   * date. Other types are transferred when that date arrives.
+   * Set if this type of responsibility is stored with effective dates. A transfer to a successor is then saved at once,
+   * to take effect on the handover date. Without this flag, the transfer is not made until that date arrives.
    */
   dated?: true
   /** Set if the responsibility can end without a successor. */
   mayLapse?: true
   /**
-   * Lists the responsibilities that the holder would still have on or after `day`, even after leaving. Checks no
-   * permission.
+   * Lists the responsibilities that are assigned to this person on or after `day`, even if the person has left by then.
+   * Does not check permissions.
    */
   of(db: Reader, holder: ResponsibilityHolder, day: Day, t: Translate, deps: Deps): Promise<Responsibility[]>
   /**
@@ -66,19 +66,23 @@ export type ResponsibilityKind = {
    * @throws Refusal
    */
   pass?(tx: Tx, passing: ResponsibilityTransfer, deps: Deps): Promise<unknown>
-  /** Reverses a transfer, for types that the successor cannot return through a handover of their own. */
+  /**
+   * Gives a transferred responsibility back to its original holder. Implement this only if the successor cannot simply
+   * hand it back with an ordinary handover.
+   */
   back?: {
     /** Lists every responsibility of this type that the holder ever had. Checks no permission. */
     of(db: Reader, holder: ResponsibilityHolder, t: Translate): Promise<Responsibility[]>
     /**
-     * Reverses the transfer for future dates, through the actions of the record's own forms.
+     * Gives the responsibility back to its original holder, leaving past dates unchanged. It uses the same actions as
+     * the record's own forms.
      * @throws Refusal
      */
     pass(tx: Tx, passing: ResponsibilityTransfer, deps: Deps): Promise<unknown>
   }
   /**
-   * Lists the transfers from `from` to `to`, starting on `day`, that are not in effect, each with the reason. `id` is
-   * the id that the responsibility had before the transfer.
+   * Lists the responsibilities that should have passed from the person `from` to the person `to` on `day`, but have
+   * not. `setback` gives the reason. `id` is the responsibility's ID before the transfer.
    */
   setbacks?(
     db: Reader,

@@ -10,8 +10,9 @@ import {buildHealthResult, type HealthCheck, type HealthResult} from './check.ts
 import {findFolderProblem} from './folders.ts'
 
 /**
- * Returns a fault in the nightly backup, or null. The last job is checked as well as the folder, because a command runs
- * outside the server's sandbox and may be able to write where the server cannot.
+ * Returns a problem with the nightly backup, or null. Testing that the folder is writable is not enough, so the last
+ * backup job's outcome is checked too. When run from the command line, this check is outside the server's sandbox and
+ * may be able to write where the server cannot.
  */
 async function findNightlyBackupFault({db}: Deps, folder: string, lang: Lang): Promise<HealthResult | null> {
   const job = await findLastJobAttempt(db, backupJobName)
@@ -22,7 +23,8 @@ async function findNightlyBackupFault({db}: Deps, folder: string, lang: Lang): P
   const found = await stat(file).catch(() => null)
   if (!found) return buildHealthResult(false, 'health.backup.gone', {file})
   if (found.size === bytes) return null
-  // The command `backup` may have replaced the job's file since.
+  // The file's size differs from what the nightly job wrote. That is fine if it matches another recorded backup,
+  // because the `backup` command may have overwritten the file.
   const isRecorded = (await listRecordedBackupFiles(db)).some((made) => made.file === file && made.bytes === found.size)
   return isRecorded ? null : buildHealthResult(false, 'health.backup.changed', {file})
 }
@@ -37,8 +39,8 @@ export const checkLastBackup: HealthCheck = async (deps, lang) => {
   const last = await findLastBackupTime(db)
   const since = last ?? (await findFirstEventTime(db)) ?? clock.now()
   const isOld = Date.parse(clock.now()) - Date.parse(since) > (folder ? maxBackupAgeMs.nightly : maxBackupAgeMs.byHand)
-  // A backup taken before migrating an earlier version's data records no event, so the date of the last backup is
-  // unknown.
+  // While database migrations are pending, taking a backup records no event. The last backup may therefore be newer
+  // than it seems, so do not report it as overdue.
   if (isOld && (await pendingMigrations(db)).length > 0)
     return {...buildHealthResult(false, 'health.afterUpgrade'), pending: true}
   const how = {setting: 'BACKUP_DIR', command: `${cliCommand} backup FILE`}

@@ -42,9 +42,9 @@ export const findLastEventTime = (db: Reader): Promise<number | null> =>
   )
 
 /**
- * Compares the system clock with the stored time and sets this process's trusted time, so that the process detects
- * clock jumps. Writes nothing.
- * @returns the stored time
+ * Checks whether the system clock has jumped, by comparing it with the last trusted time in the database. Sets this
+ * process's trusted time to now or, after a jump, to the last known good time. Writes nothing to the database.
+ * @returns the time stored in the database
  */
 export async function evaluateSystemClock(db: Reader): Promise<string | null> {
   const stored = await readTrustedTime(db)

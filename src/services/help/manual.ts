@@ -100,7 +100,7 @@ export function loadManualPage(name: string, lang: Lang): ManualPage | null {
   return file ? cachedPages.getOrInsertComputed(file, parsePage) : null
 }
 
-/** The path at which a file is served; null if it is not. */
+/** Returns the URL of a page or image of the user manual, or null if the file is not part of the manual. */
 export function manualFileUrl(file: string): string | null {
   if (!manualFiles().has(file)) return null
   const name = file.replace(/^.*\/|\.md$/g, '')

@@ -40,9 +40,9 @@ export async function findReadableRecordIds(
 }
 
 /**
- * Decides how much a list reveals about a record that the user may not read. Returns null if even its existence must be
- * hidden. If the user may read other complaints, an unreadable complaint is shown only as 'secret', because naming its
- * type would draw attention to it.
+ * Decides how a list shows a record that the user may not read. 'nameless' shows only its type, 'secret' hides the type
+ * too, and null hides the whole row. A user who may read other complaints is not told that a hidden record is a
+ * complaint, because that would draw attention to it.
  */
 async function resolveRestrictedAccess(deps: DisclosureDeps, ability: Ability, {subject, subjectId}: RecordRef) {
   const kind = recordKinds(deps).get(subject)

@@ -23,7 +23,10 @@ const translatedKeys = once(() => {
   return {areas, types: new Set(listKeyPaths(event)), fields, values: new Set(listKeyPaths(value))}
 })
 
-/** The event types that the filter offers; those of `personal` record kinds are left out. */
+/**
+ * Lists the event types that users can choose in the audit trail's filter. Events of record types marked as `personal`
+ * are not offered.
+ */
 export function listFilterableEventTypes(kinds: Iterable<Pick<RecordKind, 'personal' | 'event'>>): string[] {
   const all = [...kinds]
   const personal = new Set(all.map((kind) => kind.personal))
@@ -62,7 +65,9 @@ const isSealed = (field: string) => field.endsWith('Sealed') || field === 'natio
 
 const stripSealedSuffix = (field: string) => field.replace(/Sealed$/, '')
 
-/** Returns whether a record type's own message file has a label, such as `field.title` or `state.open`. */
+/**
+ * Whether the translations of a record type contain the key `<group>.<name>`, such as `field.title` or `state.open`.
+ */
 function hasOwnLabel({messages: text}: KindMessages, group: string, name: unknown): boolean {
   const own = text === undefined ? undefined : (translatedKeys().areas[text] as Tree | undefined)?.[group]
   return typeof own === 'object' && typeof (own as Tree)[String(name)] === 'string'

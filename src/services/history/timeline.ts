@@ -75,8 +75,8 @@ export async function loadTimeline(
 const maxRemovedRecordEvents = 500
 
 /**
- * Loads the history of a removed record. Permissions cannot be checked on a record that is gone, so they are checked on
- * the record that took over its id. `readAs` is that record's type.
+ * Loads the history of a removed record whose ID now belongs to a record of type `readAs`. The user needs permission to
+ * read that replacement, because permissions cannot be checked on a record that is gone.
  */
 export async function loadRemovedRecordTimeline(
   deps: Pick<Deps, 'db' | 'modules'>,

@@ -61,14 +61,15 @@ export async function listReadableEvents(
   const events = selectFilteredEvents(db, filter, before).where(restrictAccessEvents(ability))
   const ofFew = few.length > 0 ? await listEventsByRecords(events, filter, few, limit) : []
   if (many.length === 0) return ofFew
-  // Once a page is full, older events cannot appear on it, and searching for them might scan the whole trail.
+  // If the first query already filled the page, limit the second query to events newer than the page's last one. Older
+  // events could not appear on the page, and looking for them might scan the whole audit trail.
   const oldest = ofFew[limit - 1]
   const newer = oldest ? events.where('event.id', '>', oldest.id) : events
   const ofMany = await scanEventsBackwards(ofType(newer, filter), many, limit)
   return [...ofFew, ...ofMany].sort((a, b) => (a.id < b.id ? 1 : -1)).slice(0, limit)
 }
 
-/** How many pages of the newest events `findPageOfRecentEvents` examines. */
+/** `findPageOfRecentEvents` examines only the newest audit trail events: at most this number times the page size. */
 const newestPages = 4
 
 /**
@@ -111,8 +112,9 @@ export async function findPageOfRecentEvents(
 const ofType = (query: Events, {type}: EventFilter) => (type === undefined ? query : query.where('type', '=', type))
 
 /**
- * Selects events by cursor, account and period. The period also limits the id range, because an event's id is generated
- * after its timestamp.
+ * Builds a query for audit events, filtered by paging cursor, account and period. Event IDs encode their creation time,
+ * so the period is also applied as a range of IDs. The range ends a day late, because an ID is generated after the
+ * event's timestamp.
  */
 function selectFilteredEvents(db: Reader, {accountId, from, until}: EventFilter, before: string | null): Events {
   return db
@@ -143,7 +145,10 @@ export function minIdAtInstant(instant: string): string {
   return text.padEnd(26, '0')
 }
 
-/** Adds a day's margin to an instant, because a long transaction generates its event ids well after their timestamp. */
+/**
+ * Adds one day to a timestamp, as a safety margin when events are filtered by their time-ordered IDs. In a long
+ * transaction, an event's ID can be generated well after its recorded timestamp.
+ */
 const dayLater = (instant: string) => new Date(Date.parse(instant) + 86_400_000).toISOString()
 
 /**
@@ -167,8 +172,9 @@ const listEventsByRecords = (
     .execute()
 
 /**
- * Scans events from the newest backwards and keeps those of readable records. The CASE condition forces the database to
- * use the chronological index and to look up only the records of the scanned events.
+ * Lists the newest events of the records that the user may read. The permission check is written as a SQL CASE to
+ * control the query plan. The database must then walk the events newest first, and look up only the records of the
+ * events that it visits.
  */
 function scanEventsBackwards(
   query: Events,

@@ -39,7 +39,10 @@ const eventRow = (event: EventTable, kinds: Kinds, names: RecordNameLookup, t: T
 
 export type TrailList = {
   events: EventTable[]
-  /** The fictional time (`Payload.storyAt`) of each demo event by id. Null outside the demo. */
+  /**
+   * For demo data, maps each event's ID to the time at which it supposedly happened (`Payload.storyAt`). Null outside
+   * the demo.
+   */
   storyInstants: Map<string, string | undefined> | null
   /** The cursor for the next page, which lists events with smaller ids. */
   onFrom: string | null

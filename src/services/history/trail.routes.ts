@@ -79,7 +79,10 @@ async function loadEvents(ctx: Ctx, deps: Deps) {
   }
 }
 
-/** Loads the readable record sets for the filter, narrowed to a single record if the filter names one. */
+/**
+ * Determines which records' audit events the user may read under this filter, as one set per record type. If the filter
+ * names a single record, the result covers at most that record.
+ */
 async function loadFilteredRecordSets(deps: Deps, ctx: Ctx, {subject, id}: TrailFilter): Promise<ReadableRecordSet[]> {
   const reached = await loadReadableRecordSets(deps, ctx.state.caller.ability, subject)
   const [only] = reached

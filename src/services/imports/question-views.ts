@@ -10,8 +10,8 @@ import {
 } from '#lib/tables'
 
 /**
- * An open import question. `choices` lists the accepted answers, and `rows` is the number of rows that depend on the
- * answer.
+ * A question about an uploaded file that the user has yet to answer for the import. `choices` lists the accepted
+ * answers. `rows` is the number of rows that the answer affects.
  */
 export type QuestionView = {
   id: string
@@ -34,8 +34,8 @@ export const buildQuestionViews = (reading: TableReadReport, t: Translate): Ques
   }))
 
 /**
- * Returns the questions that the supplied answers resolve. Adds a remark to the parse result for each answer that
- * matches no question.
+ * An import asks questions about unclear parts of a file. This returns the questions for which `answers` has a valid
+ * choice. Each answer that fits no question adds a note to `remarks`.
  */
 export const matchAnswersToQuestions = (
   answers: ImportAnswers,

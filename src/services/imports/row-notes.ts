@@ -30,7 +30,10 @@ export const listDifferingFields = (row: object, stored: object): string[] =>
       : [],
   )
 
-/** Notes that a row was skipped because its record already exists, naming any columns that differ. */
+/**
+ * Adds a note to the import report that a row was skipped because its record already exists. The note names any columns
+ * in which the file differs from the stored record.
+ */
 export function noteExistingRow(
   reading: TableReadReport,
   row: RowNote,

@@ -6,8 +6,8 @@ import {receiveUploadedTable, type TableUploadResult} from './upload/upload.acti
 
 /** Form options for an upload form whose own handler calls `receiveUploadedTable`. */
 export const importPreviewOptions = {
-  // This form asks no confirmation questions. Declaring `questions` still adds a marker to the rendered form, by which
-  // the server recognises a browser user and shows a preview before importing.
+  // This empty list is deliberate. Declaring `questions` adds a marker to the rendered form. The marker tells the
+  // server that the upload comes from a browser, so that it shows a preview before importing.
   questions: () => [],
   respond,
 }

@@ -13,8 +13,8 @@ import {field, parseFields, type RequestState} from '#web'
 import {addRowNote, noteExistingRow} from './row-notes.ts'
 
 /**
- * The outcome of checking one imported row; see `importRowNoteKinds`. In an import without a preview, `unmatched` and `skipped`
- * reject the whole table.
+ * The outcome of checking one imported row: its data, errors or notes. `importRowNoteKinds` describes the types of
+ * note. If the import has no preview step, a single `unmatched` or `skipped` row causes the whole table to be rejected.
  */
 export type RowCheckResult<T> = {
   data?: T | undefined
@@ -22,8 +22,8 @@ export type RowCheckResult<T> = {
   unmatched?: Problem
   skipped?: Problem
   /**
-   * Set if the row's record already exists. The value lists the fields in which the row differs from the record, or is
-   * true if the two are known to be equal.
+   * Set if the imported row matches an existing record. It is `true` if the two are known to be identical, or else the
+   * list of fields that differ.
    */
   known?: boolean | string[]
   outside?: Message | undefined

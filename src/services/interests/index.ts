@@ -7,8 +7,8 @@ type Person = {id: string; officialId: string | null; accountId?: string | null}
 type Matter = {names?: string[]; words?: string; agencyId?: string}
 
 /**
- * Returns the ids of the people who have a private interest in the matter's agency, or in a party named in its list of
- * names or its text.
+ * Returns the IDs of those `people` who have a conflict of interest in a matter. That means a private interest in its
+ * agency, or in a party that appears in `matter.names` or in the text `matter.words`.
  */
 export type InterestConflictFinder = (deps: Deps, people: readonly Person[], matter: Matter) => Promise<string[]>
 

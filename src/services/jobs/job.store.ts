@@ -88,8 +88,8 @@ export async function claimNextJob(
         .updateTable('job')
         .set({state: 'running', leasedBy: lease.holder, leaseUntil: lease.until, attempts, slot: null})
         .where('id', '=', next.id)
-        // The second condition matches if an earlier try was committed but the database node failed before confirming
-        // it.
+        // Claim the job if it is unchanged since it was read, or if this worker already holds it. The second case
+        // arises on a retry, when the first update was committed but the database node failed before confirming it.
         .where(({or, and}) =>
           or([and({state: next.state, attempts: next.attempts}), and({leasedBy: lease.holder, attempts})]),
         )

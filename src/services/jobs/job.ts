@@ -24,9 +24,9 @@ export type JobRun = {
   caller: Caller
   progress(done: number, message?: Message): void
   /**
-   * Ends the job within the runner's own transaction, so that the work and its result are committed together: after a
-   * crash the work is neither done twice nor reported wrongly. @throws Error when another program has taken the job
-   * over
+   * Marks the job as finished inside the transaction that does its work, so that both are committed together. After a
+   * crash, the work is then neither repeated nor reported wrongly.
+   * @throws Error if another process has taken over the job
    */
   conclude(tx: Pick<Tx, 'db'>, result: JobResult): Promise<void>
   /** Aborted when the process shuts down or has lost the lease: finish the current step and return null. */

@@ -11,7 +11,8 @@ export type ListSource<Row> = {
    */
   readAll(columnNames: string[]): Promise<readonly Row[]> | readonly Row[]
   /**
-   * True if an active filter is applied only by `readAll`, so that `readAll` is used even without sorting or counting.
+   * Set this if one of the active filters is implemented only in `readAll`. The list then calls `readAll` even when the
+   * user has not asked for sorting or grouped counts.
    */
   filtersInMemory?: boolean
 }

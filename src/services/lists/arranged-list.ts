@@ -20,8 +20,8 @@ type Link = {href: string}
 type HiddenField = {name: string; value: string}
 
 /**
- * The parts of a list page whose links and forms must preserve the sorting and counting, as the partials in
- * `views/partials/list` expect them.
+ * The parts of a list page's view model that hold links or forms, in the shape used by `views/partials/list`. Each must
+ * carry over the user's chosen sorting and counting options.
  */
 type ListModel = {
   lead?: string | null
@@ -31,7 +31,10 @@ type ListModel = {
   search?: {keep: readonly HiddenField[]} | null
   filters?: Link | {keep: readonly HiddenField[]} | null
   export?: object | null
-  /** The headings of a table whose columns come from the model. A heading with a `name` becomes a link that sorts. */
+  /**
+   * The column headings, for a table whose columns are defined by the view model. A heading with a `name` becomes a
+   * link that sorts by that column.
+   */
   columns?: readonly {name?: string | null}[]
 }
 
@@ -83,11 +86,14 @@ export async function applyListSortAndGrouping<Row>(ctx: Ctx, source: ListSource
      * the rows were not loaded here.
      */
     total: all?.length ?? null,
-    /** The current sorting and counting as query parameters, for links that `complete` does not update. */
+    /**
+     * The user's sorting and grouping options as query parameters. Add them to any link that the `complete` method
+     * below does not update.
+     */
     parameters: toSortAndGroupParams(arrangement),
     /**
-     * Adds the current sorting and counting to links that `complete` does not update, such as year links or a filter
-     * menu.
+     * Adds the list's current sort and group parameters to each link, so that following the link keeps them. Use it for
+     * links that the `complete` method below does not update, such as year links or a filter menu.
      */
     keptIn: <Part extends Link>(links: readonly Part[]): readonly Part[] =>
       all

@@ -19,7 +19,8 @@ export type SortAndGroupContext<Row> = {
 /** A link that sorts by a column. `direction` is the value of `aria-sort`, or null if the list is not sorted by it. */
 function sortLink<Row>({arrangement: {sort}, linkTo}: SortAndGroupContext<Row>, column: ListColumn<Row>) {
   const isSorted = sort?.column === column
-  // Amounts start with the largest, and a second click reverses the order.
+  // The first click sorts numeric columns in descending order, and other columns in ascending order. Clicking the
+  // sorted column again reverses its order.
   const isDescending = isSorted ? !sort.isDescending : column.kind === 'money' || column.kind === 'number'
   const direction = isSorted ? (sort.isDescending ? 'descending' : 'ascending') : null
   return {label: column.label, href: linkTo({sort: {column, isDescending}, countBy: []}), direction}

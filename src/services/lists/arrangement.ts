@@ -41,7 +41,7 @@ export function parseListSortAndGrouping<Row>(
   }
 }
 
-/** Converts an arrangement to query parameters. */
+/** Converts a list's sort order, grouping and column filters to URL query parameters. */
 export function toSortAndGroupParams<Row>({
   sort,
   countBy,
@@ -53,7 +53,10 @@ export function toSortAndGroupParams<Row>({
   return parameters
 }
 
-/** Returns the columns whose values an arrangement needs. Without any, the list is shown in its usual order. */
+/**
+ * Returns the columns by which the user sorts, groups or filters a list. If there are none, the list is shown in its
+ * default order.
+ */
 export const listSortAndGroupColumns = <Row>({
   sort,
   countBy,

@@ -11,7 +11,10 @@ export type ListColumn<Row> = {
   name: string
   /** The heading, in the reader's language. */
   label: string
-  /** Must return `hiddenValue` where the reader may not see the value, because a row's position would reveal it. */
+  /**
+   * Returns the row's value for sorting and grouping. It must return `hiddenValue` if the user may not see the value,
+   * because the sort order would otherwise reveal it.
+   */
   value(row: Row): ColumnValue
   /**
    * The type of the column's values; text if omitted. Dates are grouped by fiscal year when rows are counted. Money
@@ -27,7 +30,9 @@ export type ListColumn<Row> = {
    * as with names and amounts.
    */
   sortOnly?: boolean
-  /** The counts also show the sum of this column, which must be a number or money. */
+  /**
+   * If true, the view that counts rows by group also shows this column's total. The column must hold numbers or money.
+   */
   summed?: boolean
 }
 

@@ -11,7 +11,10 @@ export type LivePageBlock = {
   heading?: string
   text?: string
   table?: {head: string[]; rows: string[][]}
-  /** Marks a note that stands in place of the page's content. A page with such a note is not ready for publication. */
+  /**
+   * Set if this block only explains why the page's content is missing: the data is not recorded, or it would identify
+   * someone. A page with such a block is not ready for publication.
+   */
   missingBecause?: 'unrecorded' | 'identifying'
 }
 
@@ -26,7 +29,7 @@ export type LivePageRequest = {
   fiscalYear: number
   on: Day
   t: Translate
-  /** Reads the last published edition of the same page about a fiscal year. */
+  /** Loads this report page's content as it was last published for the given fiscal year. */
   readPublished?: (fiscalYear: number) => Promise<LivePageBlock[] | undefined>
 }
 
@@ -38,9 +41,9 @@ export type LivePageRequest = {
 export type LivePage = ((context: LivePageRequest) => Promise<LivePageBlock[] | null>) & {
   counts?: RecordKeepingStartSource
   /**
-   * The source of the records that part of the page reports on. Use this instead of `counts` if the page also has
-   * content that does not depend on those records. The page must then add its own note about periods that have no
-   * records in Mukda.
+   * Identifies the records on which part of this page reports, so that periods before they were kept in Mukda can be
+   * detected. Use it instead of `counts` if the rest of the page does not depend on those records. The page must then
+   * add the note about such periods itself.
    */
   alsoCounts?: RecordKeepingStartSource
 }
@@ -83,7 +86,7 @@ export const buildReportBlocksModel = (blocks: readonly LivePageBlock[]) =>
 
 declare module '#core' {
   interface Module {
-    /** The module's live pages, keyed by names such as `hr-report`. */
+    /** The report pages that the module generates from current data, keyed by names such as `hr-report`. */
     livePages?: Record<string, LivePage>
   }
 }

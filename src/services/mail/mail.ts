@@ -32,14 +32,14 @@ export type Mail = MailContent & {
  */
 export type MailState = 'waiting' | 'sent' | 'failed' | 'dropped'
 
-/** Server failures, which hold up all mail. */
+/** The failure reasons that lie with the mail server rather than with one message, and so block all email. */
 export const serverFailureReasons = ['down', 'silent', 'tls', 'signIn', 'token', 'sender', 'quota', 'busy'] as const
 
 /** Why a mail was not sent; its text is the message `mail.why.<why>`. */
 export type MailFailureReason =
   | (typeof serverFailureReasons)[number]
-  // `policy` means that the server refused the email by a rule, such as a ban on relaying. It is not one of the
-  // failures that block all email, because such a server still accepts email for its own domain.
+  // `policy`: the mail server rejected the email under one of its rules, such as a ban on relaying to other domains.
+  // This does not count as a server failure, because the server still accepts email for its own domain.
   | 'policy'
   | ('refused' | 'later' | 'content' | 'noAddress' | 'closed' | 'restored' | 'unreadable' | 'stale')
 

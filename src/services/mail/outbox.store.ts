@@ -25,7 +25,8 @@ const waiting = (db: Db) => db.updateTable('mail').where('state', '=', 'waiting'
 
 /** Claims an email for sending until the given time. Returns false if another process claimed it first. */
 export async function claimMail(db: Db, {id, dueAt}: DueMail, heldBy: string, until: string): Promise<boolean> {
-  // Also match `heldBy`, in case an earlier try was committed but the database node failed before confirming it.
+  // Also succeed if this process already holds the email (`heldBy`). An earlier attempt may have committed, even though
+  // the database node failed before confirming it.
   const hold = waiting(db)
     .set({heldBy, dueAt: until})
     .where('id', '=', id)
@@ -67,7 +68,10 @@ export async function postponeDueMail(
  */
 const earlyRetryReasons = serverFailureReasons.filter((why) => why !== 'silent')
 
-/** Makes the mail that waited for the server due at once, now that the server is back. */
+/**
+ * Schedules an immediate retry of the emails that were postponed because the mail server was unavailable. Call it once
+ * the server works again.
+ */
 export const resumePostponedMail = (db: Db, now: string) =>
   retryOnLockConflict(() =>
     waiting(db).set({dueAt: now}).where('why', 'in', earlyRetryReasons).where('heldBy', 'is', null).execute(),

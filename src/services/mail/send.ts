@@ -25,7 +25,8 @@ import {openSmtpConnection, type SmtpConnection} from './smtp.ts'
 export type MailSendOptions = {closing?: AbortSignal; patienceMs?: number; apartMs?: number}
 
 /**
- * The timeout for one delivery attempt. It is well below the lease, after which another process may claim the email.
+ * The timeout for one attempt to deliver an email. It is well below `leaseMs`, the time after which another process may
+ * take over sending the email.
  */
 const attemptMs = 3 * minuteMs
 const leaseMs = 5 * minuteMs
@@ -77,7 +78,10 @@ export async function sendDueMail(
   }
 }
 
-/** The throttling state shared by all connections. `turn` is the start time assigned to the most recent email. */
+/**
+ * The rate limit shared by all mail server connections. Emails start at least `apartMs` apart, and `turn` is the start
+ * time given to the latest one.
+ */
 type Throttle = {stop: AbortSignal; connections: number; apartMs: number; turn: number}
 
 /** Sends several mails at a time, and stops when the server itself fails. */

@@ -119,7 +119,8 @@ function classifySmtpError(error: SmtpError): MailFailure {
   if (error instanceof MailTokenError) return {why: 'token', answer: error.answer}
   const reply = (error.response ?? '').replace(/^(\d{3})-/, '$1 ')
   const why = replies.find(([pattern]) => pattern.test(reply))?.[1]
-  // A rejection that comes before any recipient is named applies to all email.
+  // A policy rejection before the RCPT TO command cannot be about this recipient or message, which the server has not
+  // seen yet. It affects all outgoing email.
   const isEarly = why === 'policy' && error.command !== 'RCPT TO' && error.command !== 'DATA'
   return {
     why: why && !isEarly ? why : classifyByCommand(error),

@@ -39,8 +39,8 @@ async function assertValidMandate(tx: Tx, deps: Pick<Deps, 'modules'>, input: Ne
   const reached = await loadUnitAndSubordinateIds(tx, deps, input.unitId)
   if (input.agencies.some((id) => !units.has(id) || !reached.has(id))) wrong('agencies', 'mandate.problem.beyondOffice')
   if (input.accountId === tx.actor.accountId) wrong('accountId', 'mandate.problem.oneself')
-  // Only the governor's orders are checked against the register, because a lower office may have its own number
-  // register.
+  // Validate the order number against the province's register only if the governor issued the order. A lower office may
+  // number its orders in a register of its own.
   if (input.office === 'governor') {
     const typed = {text: input.orderNumber, on: input.orderedOn, cited: true} as const
     const message = await validateTypedNumber(tx.db, {provinceId: input.unitId, code: orderRegisterCode}, typed)
@@ -92,7 +92,7 @@ export async function endMandate(
   // If the last day is today or later, only shorten the mandate's period instead of marking it as ended. Until that
   // day, the mandate can then still be revoked with immediate effect.
   const end = lastDay && lastDay >= tx.today ? {toDay: lastDay} : {endedOn: lastDay ? addDays(lastDay, 1) : tx.today}
-  // No alert is raised when post holders revoke authority that is their own.
+  // Ending a mandate raises an alert, unless the user is taking back their own delegated authority.
   const alert = can(tx.ability, 'give', 'Mandate', row) ? undefined : await buildMandateEndAlert(tx, row)
   await mandates.change(tx, row, end, 'ended', {alert, ...(reason !== null && {reason})})
   await invalidateAbility(tx.db, row.accountId)

@@ -142,7 +142,10 @@ async function showMandate(ctx: Ctx, deps: Deps): Promise<void> {
   show(ctx, deps, 'approvals/mandate/show', page)
 }
 
-/** The page of the order that gave the mandate, for those who may read that order. */
+/**
+ * Returns the path of the personnel order that granted a mandate. Returns null if there is no such order or the user
+ * may not read it.
+ */
 async function findOrderPath({db, modules}: Deps, {ability}: Ctx['state']['caller'], {orderId}: MandateRow) {
   const kind = modules.map(({records}) => records?.Order).find(Boolean)
   const readable = orderId === null ? null : kind?.readable(db, ability)

@@ -13,8 +13,8 @@ import {roleOrdersPath} from './role-order.ts'
 const shownDays = 14
 
 /**
- * Builds the tasks that ask HR to record the signed order for unconfirmed roles, and that notify the signer's office of
- * recently recorded orders.
+ * Builds two tasks about roles granted by a signed order. One asks HR to record the order for roles that still await
+ * confirmation. The other tells the signer's office about recently recorded orders.
  */
 export async function loadRoleAppointmentOrderTasks(
   {db, clock}: Deps,

@@ -43,8 +43,9 @@ const widelyHeldRoles: readonly Role[] = [
 const maxRecords = 500
 
 /**
- * Returns the accounts that the changes may concern: people referenced by the changed records or their latest events,
- * and people whose role covers a referenced unit or committee.
+ * Finds the accounts that may have new tasks after these changes. It collects the people, units and committees that the
+ * changed records or their latest events refer to. The result is those people, plus the users whose role covers one of
+ * those units or committees.
  */
 export async function findAffectedAccounts(deps: Deps, changes: readonly Change[]): Promise<string[]> {
   const {db} = deps

@@ -39,9 +39,9 @@ function isNews({key, count, latest}: PendingNoticeItem, known: NotifiedItems): 
 }
 
 /**
- * Selects the items to email now (`news`) and returns the updated notification state (`known`). A digest also lists
- * older pending items (`still`). The first email (`before` is null) includes everything, so that a backlog causes only
- * one email.
+ * Decides what to email a user. `news` holds the items to announce now, `still` the older pending items that a digest
+ * repeats, and `known` the state to pass as `before` next time. The first email (`before` is null) includes everything,
+ * so that a backlog causes only one email.
  * @param due the notification frequencies that are due now
  */
 export function selectItemsToNotify(
@@ -75,8 +75,8 @@ export const noticesPath = '/account/notices'
 export const lineMessagesPath = '/line'
 
 /**
- * The things that a LINE message can ask another person to attend to. The labels are the messages
- * `notice.for.<occasion>`.
+ * The topics of the messages that a user can prepare for the LINE chat app, to ask for another person's attention. A
+ * topic's label has the message key `notice.for.<topic>`.
  */
 export const lineMessageTopics = ['request', 'meeting', 'paper', 'something'] as const
 

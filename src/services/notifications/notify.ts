@@ -1,4 +1,5 @@
-// The two jobs that notify people: soon after a change, and each morning.
+// The two background jobs that send notification emails. One runs shortly after a record changes, and the other sends a
+// digest each morning.
 import {type Deps, inBatches, runReadOnlyRequest, transact} from '#core'
 import {readJson} from '#lib'
 import {buildAccountActor} from '#services/accounts'
@@ -104,7 +105,8 @@ async function notify(
 }
 
 /**
- * The longest time per person that the job yields to page requests, so that digests finish even under constant load.
+ * The notification job pauses while the server is busy with page requests. This caps the pause for each recipient, so
+ * that the daily digests still finish under constant load.
  */
 const maxWaitMs = 40
 

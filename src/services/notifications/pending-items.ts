@@ -1,4 +1,5 @@
-// Collects somebody's tasks from the modules, as the home page does, and strips all personal data.
+// Collects the pending tasks that a user may be notified about. They come from the modules, as on the home page, but
+// with all personal data removed.
 
 import {type Caller, type Deps, listEnabledModules, type Module} from '#core'
 import {blindIndex, once} from '#lib'
@@ -8,8 +9,10 @@ import {addWorkingDays, type Day} from '#thai'
 import type {PendingNoticeItem} from './notice.ts'
 
 /**
- * Collects a user's pending tasks from all modules, without personal data. `between` is awaited before each module.
- * @throws any error of a module, because items missing from a partial result would later count as new
+ * Collects a user's pending tasks from all modules, without personal data. The callback `between` is awaited before
+ * each module is read.
+ * @throws if any module fails. A partial list is not returned, because the missing tasks would look new on the next
+ * run.
  */
 export async function collectPendingNoticeItems(
   deps: Deps,
@@ -50,8 +53,8 @@ function toNoticeItems({keys, clock}: Deps, module: Module, it: Task, near: Day)
   const keyOf = (...more: unknown[]) =>
     blindIndex(keys, 'notice', JSON.stringify([it.label.key, which, ...more])).slice(0, 16)
   const when = day === null || day > near ? null : day < today ? ('late' as const) : ('near' as const)
-  // Link to the home page instead, because without a session `/health` answers monitoring tools and does not redirect
-  // to sign-in.
+  // Replace links to `/health` with the home page. A signed-out recipient who opened `/health` would get the response
+  // meant for monitoring tools, instead of the sign-in page.
   const href = it.href.startsWith('/health') ? '/' : it.href
   const payload = module.discreet || it.secret ? {label: null, href: '/'} : {label: it.label.key, href}
   const unlisted = payload.label === null || it.unlisted === true

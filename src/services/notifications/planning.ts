@@ -1,4 +1,5 @@
-// Schedules the notification jobs. A change only stores its records' ids; a job finds whom they concern.
+// Schedules the notification jobs. When records change, only their IDs are queued. A background job later works out
+// whom to notify.
 
 import {type Deps, insertMany, type Listener} from '#core'
 import {idPattern, newId, startOfBangkokDay} from '#lib'
@@ -19,8 +20,8 @@ const instant = (ms: number) => new Date(ms).toISOString()
 const gatherMs = 30_000
 
 /**
- * The maximum number of changed records noted per transaction. For further records, people without a role in the office
- * are notified the next morning.
+ * The maximum number of changed records that one transaction queues for notifications. If more records change, people
+ * who have no role in the office hear about the extra ones only the next morning.
  */
 const maxRecords = 100
 

@@ -4,7 +4,7 @@ declare module '#core' {
   interface Database {
     noticeChoice: NotificationPreferences & {id: string; accountId: string; version: number}
     noticeTold: NotificationStateTable
-    /** A record that has changed; the row stays until the people it may concern have been checked. */
+    /** A queue of changed records. Each row stays until Mukda has checked who should be notified of that change. */
     noticeChange: {id: string; subject: string; subjectId: string}
   }
 }

@@ -1,4 +1,5 @@
-// The text of a notification is built from messages and days alone, so that no record's data can leak into it.
+// Builds the text of notifications. It uses only fixed translated messages and dates, so that a notification cannot
+// leak a record's contents.
 
 import {readMessageAreas, translator} from '#core'
 import {once} from '#lib'
@@ -13,8 +14,8 @@ const messageAt = (key: string, lang: Lang): unknown =>
   key.split('.').reduce<unknown>((tree, name) => (tree as Tree)?.[name], areas[lang]())
 
 /**
- * Returns a task's label without any record data. Uses the text under `notice.bare` if one exists, and otherwise cuts
- * the normal label off at its first placeholder.
+ * Returns a task's label for a notification, with no names or other record data in it. Uses the placeholder-free
+ * wording under `notice.bare` if there is one. Otherwise it cuts the normal label off at its first placeholder.
  */
 function labelWithoutValues(key: string, lang: Lang): string {
   const message = messageAt(`notice.bare.${key}`, lang) ?? messageAt(key, lang) ?? messageAt(`${key}_other`, lang)

@@ -68,8 +68,8 @@ export function createSubmissionRateLimiter({keys, clock}: Pick<Deps, 'keys' | '
 
   return {
     /**
-     * Returns an encrypted ticket for the form, holding only a random id and the time the form was opened. A
-     * redisplayed form keeps its ticket.
+     * Returns the encrypted token (ticket) to embed in a public form. It holds only a random ID and the time at which
+     * the form was opened. A form that is shown again keeps its ticket.
      */
     ticketFor: (ctx: Ctx): string =>
       standing(ctx).ticket
@@ -77,8 +77,8 @@ export function createSubmissionRateLimiter({keys, clock}: Pick<Deps, 'keys' | '
         : encryptFieldText(keys, 'door ticket', `${randomUUID()} ${Date.parse(clock.now())}`),
 
     /**
-     * Returns the seconds that a request without a valid ticket must wait, so that it can be rejected without rendering
-     * the form. Returns 0 for a valid ticket.
+     * Returns how many seconds the sender must wait under the rate limit, so that the request can be rejected without
+     * rendering the form. Returns 0 if the request has a valid ticket (the token that was issued with the form).
      */
     turnsAway(ctx: Ctx): number {
       const {ticket, wait} = standing(ctx)

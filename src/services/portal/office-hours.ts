@@ -1,4 +1,5 @@
-// What is sent electronically outside office hours counts as received when the office next opens.
+// Calculates the official date of receipt for online submissions. One that arrives outside office hours counts as
+// received when the office next opens.
 
 import type {Reader} from '#core'
 import {type Clock, startOfBangkokDay} from '#lib'

@@ -52,7 +52,9 @@ export type PortalHandlers<S extends PortalSender> = {
   area: string
   senderOf(db: Reader, receiptHash: string): Promise<S | undefined>
   showProgress(ctx: Ctx, following: SubmissionTrackingContext<S>, sent: SubmittedPortalForm): Promise<void>
-  /** The forms on the progress page, by the last segment of their paths. */
+  /**
+   * The forms on the page where a sender tracks their submission. Each key is the last segment of the form's URL path.
+   */
   forms: Record<string, (ctx: Ctx, sender: S) => Addition>
   files(ctx: Ctx, sender: S, files: CleanedUpload[]): Addition
 }
@@ -145,7 +147,10 @@ function createVisitHandlers<S extends PortalSender>(deps: Deps, handlers: Porta
     await handlers.showProgress(ctx, found, sent)
   }
 
-  /** Redirects to the progress page; a JSON client gets it directly. */
+  /**
+   * Stores the visit in a cookie and redirects to the page that shows the submission's progress. A JSON client gets
+   * that page's data without a redirect.
+   */
   async function letIn(ctx: Ctx, visit: PortalVisit, flash?: Message): Promise<void> {
     if (wantsJson(ctx)) return showVisit(ctx, visit, {form: null, formState: initialFormState})
     visits.keep(ctx, visit)

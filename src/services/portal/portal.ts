@@ -18,7 +18,10 @@ export type SubmissionTrackingContext<S extends PortalSender> = {sender: S; visi
 /** Which of the forms on the progress page was submitted. */
 export type SubmittedPortalForm = {form: string | null; formState: FormState}
 
-/** The trail records a sender only as 'the complainant'. */
+/**
+ * Returns an anonymous caller for a submission through the public portal. The audit trail then shows the sender only as
+ * ผู้ร้อง ('the complainant').
+ */
 export const asPortalSender = (caller: Caller): Caller => ({...caller, actor: {...anonymousActor, name: 'ผู้ร้อง'}})
 
 /** Builds the view model of a form on the progress page. `messages` is the key prefix of its labels. */
@@ -66,8 +69,8 @@ export function prepareSecretSenderFiles(body: RequestState['body'], sent: reado
 const codeText = field.text(60, {label: 'door.code.one', autocomplete: 'off'})
 
 /**
- * Converts a code typed on the Thai keyboard layout before the text is normalised, because normalising would reorder
- * and merge Thai marks.
+ * A user may type the receipt code with the keyboard still set to Thai. This maps the Thai characters back to the
+ * intended keys. It must run before text normalisation, which would reorder and merge Thai vowel and tone marks.
  */
 const typedCode = z.preprocess(
   (typed) => (typeof typed === 'string' ? fromThaiKeyboard(typed) : typed),

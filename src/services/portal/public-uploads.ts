@@ -1,4 +1,5 @@
-// Uploads from somebody without an account. They are held in memory while they arrive, so their total is limited.
+// Receives uploads from members of the public who have no account. Files are held in memory while they arrive, so their
+// combined size is limited.
 
 import type {Deps} from '#core'
 import {invalidField, Refusal} from '#lib'

@@ -7,7 +7,7 @@ const maxSenders = 20_000
 
 /** Creates a rate limiter with a separate allowance for each key. Times are passed in milliseconds. */
 export function createRateLimiter({most, seconds}: RateLimit) {
-  /** When each key will have its whole allowance again. */
+  /** For each rate-limited key, the time in milliseconds at which its allowance will be fully refilled. */
   const wholeAt = new Map<string, number>()
   const after = (key: string, now: number, cost: number) => Math.max(wholeAt.get(key) ?? 0, now) + cost * seconds * 1000
   return {

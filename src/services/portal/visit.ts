@@ -8,8 +8,8 @@ const name = 'mukda_visit'
 const idleMs = 30 * 60_000
 
 /**
- * A sender's session on a portal. `isNew` means that the receipt code was issued during this visit and is still
- * displayed.
+ * The session of someone who submitted something through a public portal. `code` is their receipt code. `isNew` means
+ * that the code was issued in this session and is still being displayed.
  */
 export type PortalVisit = {code: string; isNew: boolean}
 

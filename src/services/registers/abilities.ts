@@ -2,7 +2,10 @@ import type {DefineAbilities, Role} from '#core'
 
 declare module '#core' {
   interface Permissions {
-    /** `open` allows entering the last number issued on paper, when the office is set up. */
+    /**
+     * Permissions on registers of document numbers. `open` is for initial setup: it allows entering the last number
+     * that the office issued on paper.
+     */
     Register: 'read' | 'edit' | 'open'
   }
 }

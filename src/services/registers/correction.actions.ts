@@ -52,7 +52,11 @@ export async function correctRegisterEntry(
 
 type Names = {nameTh: string; nameEn: string; version: number}
 
-/** Renames the register's kind, for all its years. @throws Refusal invalid; conflict */
+/**
+ * Renames a type of document number register, such as the register of outgoing letters. The new name applies to its
+ * registers of all years.
+ * @throws Refusal invalid; conflict
+ */
 export async function renameRegisterKind(tx: Tx, registerId: string, {version, ...names}: Names): Promise<void> {
   const register = await lockEditableRegister(tx, registerId)
   assertUnchanged(register, version)

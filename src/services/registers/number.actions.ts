@@ -45,10 +45,10 @@ export const buildRegisterEvent = (verb: string, {id, unitId}: Pick<RegisterTabl
 })
 
 /**
- * Issues a number from the province's register for the calendar year of the document's date. The document's own module
- * must check the permission.
- * @throws Refusal invalid at `number` if it is in use (naming the document to users who may see it) or was never
- * skipped
+ * Issues a document number from the province's register, for the calendar year of the document's date. The calling
+ * module must check the permission.
+ * @throws Refusal invalid at `number` if a number requested as a skipped one was never skipped, or if the number is in
+ * use. The error then names the other document, if the user may see it.
  */
 export async function issueRegisterNumber(
   tx: Tx,
@@ -190,7 +190,8 @@ export async function recordExternalDocumentNumber(
     holder.subjectId
   )
     return
-  // The province's own document cannot have a number that its register gave to another record.
+  // The province itself issued this document, so its number belongs to the province's register of orders. Reject the
+  // number if that register has already assigned it to another record.
   const register = await lockRegister(
     tx.db,
     await ensureRegisterKind(tx, {provinceId: unitId, code: orderRegisterCode}),

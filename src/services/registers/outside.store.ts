@@ -31,7 +31,10 @@ export const insertExternalDocumentNumber = (db: Writer, row: ExternalDocumentNu
 export const deleteExternalDocumentNumber = (db: Writer, subject: string, subjectId: string) =>
   db.deleteFrom('registerOutside').where('subject', '=', subject).where('subjectId', '=', subjectId).execute()
 
-/** Loads the documents that the province itself issued outside Mukda in a year, by running number. */
+/**
+ * Loads the records of documents that the province issued in a year without using Mukda. They are keyed by serial
+ * number, such as 12 for document 12/2570.
+ */
 export async function loadExternallyIssuedProvinceDocuments(
   db: Reader,
   unitId: string,
@@ -55,7 +58,10 @@ export async function loadExternallyIssuedProvinceDocuments(
 
 type Register = RegisterTable & {code?: string}
 
-/** Loads the outside documents whose numbers count as used in this register. Only the order register has any. */
+/**
+ * Loads the province's documents that were numbered outside this register, so that their numbers count as taken. The
+ * result is empty for every register except the register of orders.
+ */
 export async function loadExternalDocumentsForRegister(
   db: Reader,
   {kindId, code, unitId, year}: Register,
@@ -66,8 +72,9 @@ export async function loadExternalDocumentsForRegister(
 }
 
 /**
- * Returns the register with `lastNumber` raised to the highest outside document number. A register that has issued no
- * number yet starts after that number.
+ * Returns a copy of a numbering register that skips the numbers already used by documents numbered outside it. For
+ * example, if such a document has number 40, `lastNumber` becomes at least 40. If the register has issued no number
+ * yet, its starting point (`begunAfter`) moves too.
  */
 export async function skipExternallyUsedNumbers<R extends Register>(db: Reader, register: R): Promise<R> {
   const lastNumber = Math.max(register.lastNumber, ...(await loadExternalDocumentsForRegister(db, register)).keys())

@@ -79,7 +79,7 @@ export async function releaseNumber(tx: Tx, registerId: string, number: number):
   })
 }
 
-/** Gives a number to a document that exists only outside this program. */
+/** Issues a register number for a document that was written outside Mukda and has no record here. */
 export async function issueNumberForExternalDocument(
   tx: Tx,
   deps: Pick<Deps, 'modules'>,
@@ -106,7 +106,10 @@ export async function setRegisterStart(
   await continueRegisterNumberingAfter(tx, register, lastNumber, 'lastNumber', reason)
 }
 
-/** Makes a locked register continue after `lastNumber`. A validation error is reported at `field`. */
+/**
+ * Sets a document number register to continue with the number after `lastNumber`. The caller must have locked the
+ * register. `field` names the form field on which to show a validation error.
+ */
 export async function continueRegisterNumberingAfter(
   tx: Tx,
   register: RegisterTable,

@@ -4,7 +4,7 @@ import {buddhistOffset, buildNormalisedSearchText, type Day, normaliseIdentifier
 export const registersPath = '/registers'
 export const registerPath = (id: string): string => `${registersPath}/${id}`
 
-/** The kinds every province starts with; an office can add its own. */
+/** The document registers that every province starts with. An office can add its own. */
 export const defaultRegisterKinds = [
   {code: 'order', nameTh: 'คำสั่งจังหวัด', nameEn: 'Orders of the province'},
   {code: 'announcement', nameTh: 'ประกาศจังหวัด', nameEn: 'Announcements of the province'},

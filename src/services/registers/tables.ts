@@ -25,8 +25,8 @@ export type RegisterKindTable = {
 }
 
 /**
- * The register of one kind in one calendar year (Buddhist Era). Numbers up to `begunAfter` were given before this
- * program took it over.
+ * The sequence of document numbers for one type of document in one calendar year (Buddhist Era). Numbers up to
+ * `begunAfter` were issued before the office started numbering in Mukda.
  */
 export type RegisterTable = {
   id: string
@@ -44,7 +44,10 @@ export type RegisterTable = {
  */
 export type NumberState = 'taken' | 'reserved' | 'released'
 
-/** How a number was given: as the next one, from a reservation, after it had been skipped, or by e-saraban. */
+/**
+ * How a document got its number. `next` is the next in sequence, `reserved` was set aside in advance, and `back-filled`
+ * had been skipped earlier. `external` came from e-saraban, the electronic correspondence system.
+ */
 export type NumberIssueMethod = 'next' | 'reserved' | 'back-filled' | 'external'
 
 type NumberAssignment = {

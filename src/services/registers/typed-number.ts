@@ -9,8 +9,8 @@ import {findRegisterForYear, findRegisterNumber, hasRegisterEntries, provinceNam
 import {formatDocumentNumber, parseDocumentNumber, registerYear} from './register.ts'
 
 /**
- * A manually entered document number and date. `cited` means that the document was issued outside Mukda, so the
- * register may already list it under that date.
+ * A document number (`text`) and date (`on`) that a user typed in. `cited` is set if the document was issued outside
+ * Mukda. In that case the register may already contain the number with the same date.
  */
 type TypedNumber = {text: string; on: Day; cited?: true}
 
@@ -20,8 +20,8 @@ function runningNumber({text, on}: TypedNumber) {
 }
 
 /**
- * The largest jump in numbering accepted without confirmation. Gaps are normal, because other units also take numbers
- * from e-saraban, but a larger gap is probably a typing error.
+ * The largest jump in document numbers that is accepted without confirmation. Gaps are normal, because other units also
+ * take numbers from e-saraban, the electronic correspondence system. A larger gap is probably a typing error.
  */
 const maxUsualGap = 500
 
@@ -75,8 +75,8 @@ export async function buildEnteredNumberWarnings(
 }
 
 /**
- * Records a typed order number, so that the register of orders continues after it.
- * @throws Refusal invalid: another document took it meanwhile
+ * Records a manually entered order number, so that automatic numbering continues after it.
+ * @throws Refusal invalid: another document has taken the number in the meantime
  */
 export async function recordTypedOrderNumber(
   tx: Tx,

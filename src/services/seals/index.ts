@@ -7,7 +7,10 @@ import {createSealHistoryAccessQuery, sealRecipients, sealsPath, verifyTrailJob}
 declare module '#core' {
   interface Permissions {
     Seal: 'read'
-    /** `name` allows designating a recipient without citing an order of the governor. */
+    /**
+     * Permissions on the people who receive the audit trail's seals. A user with the `name` permission may add a
+     * recipient without citing an order of the governor.
+     */
     SealRecipient: 'read' | 'edit' | 'name'
   }
 }

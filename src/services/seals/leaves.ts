@@ -9,8 +9,8 @@ export type StoredEvent = Database['event']
 export type AuditEventMerkleLeaf = {id: string; digest: string}
 
 /**
- * Builds an event's leaf. The event's MAC salts the digest, so that an outsider cannot confirm a guess about the
- * content.
+ * Hashes an audit event to make its leaf in a seal's Merkle tree. The event's message authentication code (MAC) serves
+ * as a salt. An outsider therefore cannot test a guess about the event's content against the hash.
  */
 export const buildSealLeaf = (event: StoredEvent): AuditEventMerkleLeaf => ({
   id: event.id,
@@ -43,8 +43,8 @@ export const encryptSealedEventDigests = (
   )
 
 /**
- * Decrypts a seal's short digests, keyed by event id. Returns null if the data is damaged or the keys have been rotated
- * since.
+ * Decrypts the truncated event hashes stored in an audit trail seal, and returns them by event ID. Returns null if the
+ * data is damaged or the encryption keys have been rotated since sealing.
  */
 export function decryptSealedEventDigests(
   keys: Keys,
@@ -61,8 +61,8 @@ export function decryptSealedEventDigests(
 export type SealedEventDifference = {event: string; problem: 'altered' | 'removed' | 'inserted' | 'reordered'}
 
 /**
- * Compares the audit events as they are now with the digests stored when they were sealed, and lists the differences.
- * An event is reported as reordered if its digest has moved to it from another event id.
+ * Lists the audit events that changed after sealing, by comparing their current hashes with the sealed ones. An event
+ * counts as reordered if it now has the hash that was sealed for another event, and that other event no longer has it.
  */
 export function compareEventsWithSealedDigests(
   sealed: ReadonlyMap<string, string>,

@@ -67,7 +67,7 @@ export function parseSealReference(input: string): SealReference | null {
   return digits ? {number: Number(number), hash: withoutLayout(digits).toLowerCase()} : null
 }
 
-/** What PKCS #8 puts before the 32 bytes of an Ed25519 key. */
+/** The fixed PKCS #8 header that precedes the 32 raw bytes of an Ed25519 private key. */
 const pkcs8Head = Buffer.from('302e020100300506032b657004220420', 'hex')
 const cachedKey = createObjectCache<Keys, KeyObject>(1)
 

@@ -8,7 +8,10 @@ declare module '#core' {
       id: string
       name: string
       address: string
-      /** The governor's order or memorandum, if the recipient was designated on paper. */
+      /**
+       * The reference of the governor's order or memorandum that chose this person to receive the audit trail's seals.
+       * Set only if the choice was made on paper.
+       */
       namedIn: string | null
       namedOn: Day
       recordedAt: string
@@ -20,8 +23,8 @@ declare module '#core' {
 
 export type SealTable = Seal & {
   /**
-   * The end of the seal's range. The seal covers the events after the previous seal's `lastEventId` up to this id,
-   * except late events.
+   * The highest audit event ID that this seal covers. The range starts just after the previous seal's `lastEventId`. An
+   * event in this range that was committed only after sealing is not covered by this seal (see `lateIds`).
    */
   lastEventId: string
   /**
@@ -30,8 +33,8 @@ export type SealTable = Seal & {
    */
   lateIds: string | null
   /**
-   * The ids and digests of the sealed events, used to identify which events changed. They are encrypted so that no one
-   * can regenerate them.
+   * The IDs and hashes of the audit trail events that this seal covers. They show which events were altered later. They
+   * are encrypted so that no one can replace them with recomputed hashes.
    */
   leaves: Uint8Array
   /**

@@ -53,8 +53,8 @@ export type TrailVerification = {
   /** The ids of genuine events that were committed after their id range was sealed, and are not in any seal yet. */
   late: string[]
   /**
-   * The ids of events that the externally kept seal (`against`) does not vouch for, because they were committed late
-   * and only a later seal covers them.
+   * The IDs of events that were committed late, and so are covered only by a seal newer than `against`. The seal
+   * `against`, kept outside the database, cannot prove that they are unaltered.
    */
   sealedLate: string[]
 }
@@ -67,7 +67,10 @@ type Options = {
   against?: SealReference
   /** The modules whose records are checked for having an audit event. */
   modules?: Deps['modules']
-  /** Called for each seal, with the leaves calculated from the current state of its events. */
+  /**
+   * Called for each audit trail seal. `leaves` holds the hashes of the events that the seal covers, recomputed from the
+   * events as they are stored now.
+   */
   onSeal?(seal: Seal, leaves: readonly AuditEventMerkleLeaf[]): Promise<void> | void
 }
 
@@ -77,8 +80,8 @@ type VerificationState = VerifyDeps & {
   found: TrailVerification
   trustedKeys: string[]
   /**
-   * The event id from which a valid MAC is required, based on the time of the first seal. Before that, a process of an
-   * earlier release may still have written events.
+   * Events from this ID onwards must have a valid MAC (message authentication code). The ID is based on the time of the
+   * first seal. Before then, an earlier release without MACs may still have been writing events.
    */
   macsFrom: string | null
   /**
@@ -118,7 +121,8 @@ export async function verifyTrail(
   const walk: VerificationState = {db, keys, found, trustedKeys: await trustedKeys(deps), macsFrom, hasSeenMac: false}
   if (against && !(newest && (await isKnownSeal(db, against)))) {
     report(walk, [buildSealIssue(against, 'seal-unknown')])
-    // The stored seals were regenerated, so their claim about when sealing began cannot be trusted.
+    // The seal to verify against is not among the stored seals, so those were regenerated. Do not trust what they say
+    // about when sealing began.
     walk.macsFrom = ''
   }
   for await (const problems of findRecordsWithoutAuditEvent({db, modules}, pending.length > 0)) report(walk, problems)
@@ -160,7 +164,10 @@ async function trustedKeys({db, keys}: VerifyDeps): Promise<string[]> {
   return [deriveSealPublicKey(keys), ...retired.map(({subjectId}) => subjectId)]
 }
 
-/** Yields a range of the trail in batches, and reports the problems that can be found in each event without a seal. */
+/**
+ * Yields a range of audit trail events in batches. Along the way, it runs the checks that need no seal on each event,
+ * and reports any problems.
+ */
 async function* readAndCheckEvents(
   walk: VerificationState,
   from: string,
@@ -181,8 +188,9 @@ async function* readAndCheckEvents(
 }
 
 /**
- * Verifies one seal against its events and reports any problems.
- * @returns the events' leaves, without those of events that were merely committed late
+ * Verifies one seal (a signed checkpoint of the audit trail) against the events that it covers, and reports any
+ * problems.
+ * @returns the events' Merkle tree leaves, leaving out genuine events that were committed only after the seal was made
  */
 async function verifySeal(
   walk: VerificationState,
@@ -198,8 +206,8 @@ async function verifySeal(
   const isTrusted = walk.trustedKeys.includes(seal.publicKey) && hasValidSealSignature(seal)
   if (!isTrusted) report(walk, [buildSealIssue(seal, 'seal-unsigned')])
   if (!isTrusted || !hasItsRoot) return reportSealDifferences(walk, seal, events)
-  // An event that was committed after its id range was sealed looks just like one inserted by an attacker, except for
-  // its MAC. Such events therefore always need a valid MAC, however old they are.
+  // Old events may normally lack a MAC (message authentication code). Late events, committed after their ID range was
+  // sealed, must always have a valid one. Only the MAC distinguishes them from events inserted by an attacker.
   report(walk, findForgedEvents(walk, events, seal.lateIds === null ? walk.macsFrom : ''))
   return leaves
 }
@@ -217,7 +225,8 @@ async function reportSealDifferences(
     else leaves.push(buildSealLeaf(event))
   const named = sealed ? compareEventsWithSealedDigests(sealed, leaves) : []
   const ids = new Set(named.map(({event}) => event))
-  // If the stored leaves cannot be decrypted, the MACs still show which events were altered.
+  // Also check each event's message authentication code (MAC). This identifies altered events even if the event hashes
+  // stored in the seal cannot be decrypted.
   const forged = findForgedEvents(walk, events, sealed ? walk.macsFrom : '')
   report(walk, [...named, ...forged.filter(({event}) => !ids.has(event))])
   if (named.length === 0 && calculateEventsMerkleRoot(leaves) !== seal.root)

@@ -1,5 +1,6 @@
-// Groups search entries into sixteen buckets per date. The latest date has the lowest bucket numbers, so that a search
-// decodes only as much of a trigram's bucket list as one page needs.
+// Groups search entries into numbered buckets, sixteen per date. For each trigram (three-character sequence), the index
+// stores a compressed list of the buckets that contain it. Newer dates have lower numbers, so a search can stop
+// decoding the list once it has a page of results.
 import {type SortedBucketNumbers, sumByteLengths} from '#core'
 import {type Day, dayNumber, endOfTime} from '#thai'
 
@@ -20,16 +21,17 @@ export function calculateSearchBucket(day: Day, id: string): number {
 }
 
 /**
- * A read position in a compressed list of search bucket numbers. `shelf` is the current bucket number, and `at` is the
- * byte offset of the next one.
+ * A cursor over a compressed list of bucket numbers. A bucket is a group of records in the search index. `shelf` is the
+ * number just read, and `at` is the byte offset of the next one.
  */
 type ListCursor = {bytes: Uint8Array; at: number; shelf: number}
 
 const endOfList = 2 ** 30 - 1
 
 /**
- * One step of intersecting bucket lists. Reads one trigram's list up to the bucket `until`, and increments the match
- * count of each listed bucket that was also in all `had` lists read before. Returns how many buckets still match.
+ * Adds one trigram's list of buckets to an intersection. `marks` counts how many lists each bucket has appeared in, and
+ * `had` is the number of lists read so far. Reads the list up to the bucket `until`, and increments each count that
+ * equals `had`. Returns how many buckets are in every list so far.
  */
 function mark(cursor: ListCursor, marks: Uint8Array, begin: number, until: number, had: number): number {
   let {bytes, at, shelf: bucket} = cursor
@@ -52,15 +54,16 @@ function mark(cursor: ListCursor, marks: Uint8Array, begin: number, until: numbe
 }
 
 /**
- * A search always reads the index list of each word's rarest trigram. This is the number of other trigram lists that it
- * reads to narrow down the candidates.
+ * The index has a list of candidates for each three-character sequence (trigram). A search always reads the shortest
+ * such list for each search word. It then reads this many more lists to narrow the candidates down.
  */
 const furtherLists = 3
 const maxRangeWidth = 2 ** 16
 
 /**
- * Yields the buckets from `first` up to but excluding `last` that appear in all selected trigram lists, in growing
- * ranges of whole days.
+ * Yields the numbers of the search buckets that may contain all the words, from `first` up to but excluding `last`. A
+ * bucket qualifies if the index lists it under each of the words' rarest trigrams (three-character sequences). Results
+ * come in batches that cover a growing number of whole days.
  */
 function* intersectBucketLists(words: Uint8Array[][][], first: number, last: number): Generator<number[]> {
   const rarest = (lists: Uint8Array[][]) => lists.sort((a, b) => sumByteLengths(a) - sumByteLengths(b))
@@ -88,9 +91,10 @@ function* intersectBucketLists(words: Uint8Array[][][], first: number, last: num
 const sizes = [16, 64, 256, 1024]
 
 /**
- * Yields batches of the search index buckets between two dates that may contain all search words. Each word is passed
- * as the bucket lists of its trigrams. Batches cover whole days, latest first, and grow in size. Each batch is padded
- * to a fixed length by repeating a bucket, so that the same few SQL statements can be reused.
+ * Finds the buckets of the search index, between two dates, that may contain all search words. For each word, `words`
+ * lists the buckets in which each of its trigrams occurs. The result comes in batches of growing size that cover whole
+ * days, latest first. Each batch is padded to a fixed length by repeating a bucket, so that a few SQL statements can be
+ * reused.
  */
 export function* findCandidateSearchBuckets(
   words: Uint8Array[][][],

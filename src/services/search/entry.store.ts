@@ -1,6 +1,6 @@
-// The shared search index, for records without an index of their own. An entry is written in its record's transaction
-// to `unindexedBucket`, which every search scans, and a job later moves it to a bucket for its date. A write therefore
-// costs one row, not one per trigram.
+// The shared search index, for records that have no index of their own. Saving a record writes just one row, in
+// `unindexedBucket`, which every search scans in full. A background job later indexes the entry in the bucket for its
+// date. This avoids writing one row per trigram (three-character sequence) in the record's transaction.
 import {type Expression, type SelectQueryBuilder, type SqlBool, sql} from 'kysely'
 import {
   type Ability,
@@ -40,7 +40,10 @@ export type IndexedSourceDefinition<R> = {
   table: string
   /** Selects all searchable records, with the columns needed for searching and display. */
   rows(db: Reader): Rows<R>
-  /** Maps an event's subject to the column that holds the subject's id, to find the rows to reindex. */
+  /**
+   * Says which rows to reindex when a record changes. Each key is the record type in an audit event, and its value is
+   * the column that refers to that record's ID.
+   */
   follows: Record<string, string>
   /**
    * The column with each row's write time. Set it if one event relates to very many rows, so that only the rows just
@@ -72,7 +75,7 @@ type Entry = {id: string; onDay: Day}
 const entryBatchSize = 500
 const bucketingBatchSize = 2000
 
-/** A source whose records are in the shared search index. */
+/** Creates the search provider for one record type, backed by the search index that modules share. */
 export function createIndexedSource<R extends {id: string}>(about: IndexedSourceDefinition<R>): SearchSource {
   const {kind, may, part, table, rows} = about
   const buckets = createBucketIndex('searchTrigram', part)
@@ -94,8 +97,8 @@ export function createIndexedSource<R extends {id: string}>(about: IndexedSource
       }
       const query = cache(ability, '', () => queryFor(ability))
       const on = (lot: Iterable<number>) => query(db, {...params, ...toNumberedParameters('shelf', lot)})
-      // Unindexed entries are read first, so that an entry moved to its bucket in the meantime is seen twice rather
-      // than missed.
+      // A background job moves new search entries from `unindexedBucket` to their proper buckets. Read the unindexed
+      // ones first, so that an entry that moves during this search is found twice instead of being missed.
       const fresh = await on([unindexedBucket])
       const bucketed: Entry[] = []
       const lists = await Promise.all(selectLookupWords(words).map((word) => buckets.listsOf(db, word)))

@@ -100,7 +100,8 @@ export async function findPagesMatchingQuery(
 ): Promise<PageHit[]> {
   const pages = await cachedPages(caller.ability, '', () => readOpenPages(deps, caller))
   const typed = readings.map(({words}) => words.map(toDotlessKey).filter(Boolean))
-  // Discard splits that produce a single letter, which would match nearly every name.
+  // As a fallback, split the search terms into shorter words. Discard a split that yields a one-letter word, because it
+  // would match nearly every page name.
   const split = typed.map((words) => words.flatMap(splitWords)).filter((words) => words.every(({length}) => length > 1))
   const shortestFirst = pages.toSorted((a, b) => t(a.label).length - t(b.label).length)
   const named = [

@@ -39,7 +39,10 @@ export const searchForm = withCrossChecks(
 )
 export type SearchQuery = z.output<typeof searchForm>
 
-/** The paging cursor for records sorted latest first: all wanted hits come before this day and id. */
+/**
+ * Parses the pagination cursor into a date and an ID. Search results are sorted newest first, so the requested page
+ * holds only records before that date and ID.
+ */
 export function parseSearchCursor({after, to}: Pick<SearchRequest, 'after' | 'to'>): {day: Day; id: string} {
   const day = after?.slice(0, 10) ?? ''
   const last = to ?? endOfTime

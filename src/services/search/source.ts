@@ -25,12 +25,15 @@ export type SearchKind = (typeof searchKinds)[number]
 export const undatedSearchKinds: readonly SearchKind[] = ['units', 'people', 'posts', 'rules']
 
 /**
- * A search request to one source. All search keys in `words` must match. `after` is the `place` of the last hit on the
- * previous page.
+ * A request to search one source of records. A record must match every entry of `words`. To get the next page, set
+ * `after` to the `place` (paging cursor) of the previous page's last result.
  */
 export type SearchRequest = {
   words: string[]
-  /** `words` with the spaces inside phrases preserved, for searching texts that have no search key. */
+  /**
+   * The same search terms as `words`, but phrases keep their spaces. Used for texts that have no normalised copy
+   * (search key) to match against.
+   */
   spaced: string[]
   /**
    * The record number in the query, or empty. It must match in full, so that a search for case 4/2570 does not find
@@ -57,7 +60,10 @@ export type SearchHit = {
   texts?: (string | null)[]
 }
 
-/** Maintains the shared index for one source. `enterMissing` and `shelve` do one batch per call. */
+/**
+ * The operations that keep one source's records up to date in the shared search index. `enterMissing` and `shelve`
+ * process only one batch per call, so call them repeatedly.
+ */
 export type SearchIndex = {
   part: number
   follow(tx: Tx, events: readonly Pick<RecordedEvent, 'subject' | 'subjectId'>[]): Promise<void>
@@ -72,8 +78,9 @@ export type SearchIndex = {
    */
   enterMissing(db: Writer, after: string): Promise<string | null>
   /**
-   * Moves one batch of new entries into their date buckets and indexes their trigrams.
-   * @returns the number of entries moved
+   * Adds one batch of new search entries to the substring index. Each entry is assigned to a group (bucket) by its
+   * date, and its three-character sequences (trigrams) are indexed.
+   * @returns the number of entries processed
    */
   shelve(db: Writer): Promise<number>
 }

@@ -39,7 +39,10 @@ export async function findFuzzySearchHits(
   return (await Promise.all(sources.map(({findSimilar}) => findSimilar?.(deps.db, ability, request) ?? []))).flat()
 }
 
-/** The usual abbreviations and those of the office's own records, which take precedence. */
+/**
+ * Loads the abbreviations that the search understands: a built-in list, plus those in the office's own records. If both
+ * define the same abbreviation, the office's meaning is used.
+ */
 export async function loadAbbreviations(deps: Deps, ability: Ability): Promise<AbbreviationMap> {
   const sources = (await loadSearchSources(deps)).filter((source) => source.shortForms && source.may(ability))
   const own = await Promise.all(sources.map(({shortForms}) => shortForms?.(deps.db) ?? []))
@@ -47,8 +50,8 @@ export async function loadAbbreviations(deps: Deps, ability: Ability): Promise<A
 }
 
 /**
- * Indexes records from earlier versions and moves new entries into their buckets. Returns no count, because other users
- * can open the job's page.
+ * The job that updates the search index. It adds records created by older Mukda versions, and groups new index entries
+ * by date. It reports no record count, because other users can see the job's result.
  */
 export const updateSearchIndex: JobRunner = async (deps, {caller, signal}) => {
   for (const {index} of await loadSearchSources(deps)) {

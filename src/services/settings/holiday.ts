@@ -1,4 +1,5 @@
-// Holidays: the shipped table, with the office's changes of single days and whole years.
+// Combines Mukda's built-in public holidays with the office's changes. The office can add or remove single dates, or
+// enter its own list for a whole year.
 import type {Problem} from '#lib'
 import {buddhistOffset, type Day, type Holiday, type HolidayListCertainty, readThaiDate, yearOf} from '#thai'
 import {wholeNumber} from '#web/fields'
@@ -16,7 +17,7 @@ export type HolidayEntry = {
   nameEn: string
   source: 'shipped' | 'office'
   certainty: HolidayListCertainty
-  /** Removed by the office, which is open on that day. */
+  /** True if the office has removed this holiday because it works on that day. */
   removed: boolean
   change: HolidayChangeTable | null
 }

@@ -69,5 +69,5 @@ export async function changeSettings(
 
 const changedMeanwhile = (theirs: unknown) => conflict('refusal.changed', {theirs})
 
-/** Who changes the setting, and when. */
+/** Builds the columns that record who changed a setting and when. */
 export const buildSetByColumns = ({actor, now}: Tx) => ({setBy: actor.accountId, setByName: actor.name, setAt: now})

@@ -93,7 +93,7 @@ export const hasStaffRoles = async (db: Reader): Promise<boolean> =>
  */
 const maxEarliestDates = 30
 
-/** The earliest days in a column of these rows. */
+/** Returns the earliest distinct dates in one column of a query, up to `maxEarliestDates` of them. */
 export async function listEarliestDates<DB, Table extends keyof DB>(
   rows: SelectQueryBuilder<DB, Table, object>,
   column: keyof DB[Table] & string,

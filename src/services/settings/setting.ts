@@ -5,7 +5,7 @@ import {centreSettings} from './centre-settings.ts'
 
 export const officeSetupPath = '/start'
 
-/** The form for the holidays of a Buddhist year. */
+/** Returns the path of the form for entering a year's holidays. `year` is a Buddhist Era year, such as 2570. */
 export const newHolidayYearPath = (year: number): string => `/settings/holidays/years/new?year=${year}`
 
 /** The modules that an office may switch off. Their names are the messages `setting.module.<name>`. */
@@ -96,7 +96,7 @@ export const knownSettings = {
   'signOn.passwords': {kind: 'switch', default: 'on'},
   'factor.roles': {kind: 'roles', default: []},
   'audit.secondLookDays': {kind: 'number', default: 3, min: 1, max: 60},
-  // No law prescribes this period.
+  // The number of days that an agency has to respond to an amended finding. No law prescribes this period.
   'audit.answerAnewDays': {kind: 'number', default: 15, min: 1, max: 90},
   'audit.qualityLevelsChecked': {kind: 'switch', default: 'off'},
   // The procurement threshold for ledger tests, in baht. It is office-defined and was not checked against the law.
@@ -132,9 +132,10 @@ export const knownSettings = {
   'audit.tort.rulingYears': {kind: 'number', default: 2, min: 1, max: 30},
   'audit.tort.opinionYears': {kind: 'number', default: 1, min: 1, max: 30},
   'audit.tort.occurredYears': {kind: 'number', default: 10, min: 1, max: 30},
-  // No period was found in the law, so the default is the length of one assessment cycle.
+  // The number of years for which a past tie to the office affects an assessor's independence. No period was found in
+  // the law, so the default is one five-year assessment cycle.
   'quality.independenceYears': {kind: 'number', default: 5, min: 1, max: 20},
-  // No law prescribes this value.
+  // Counts below this number are hidden in statistics. No law prescribes the threshold.
   'integrity.smallestShown': {kind: 'number', default: 5, min: 3, max: 20},
   'integrity.tieMonths': {kind: 'number', default: 12, min: 1, max: 120},
   // The sections of the law that define offences. There is no default, because Mukda's authors did not check that law;
@@ -166,7 +167,10 @@ export const settingFieldLabels = (key: SettingKey) => ({
 
 export const switchValues = ['on', 'off'] as const
 
-/** Checks the days of a change: it cannot begin in the past or end before it begins. Returns the problem, or null. */
+/**
+ * Validates the period in which a setting's new value applies. It cannot start in the past, or end before it starts.
+ * Returns the error, or null if the period is valid.
+ */
 export function validateSettingPeriod(
   from: Day,
   to: Day | null,

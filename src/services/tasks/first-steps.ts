@@ -1,4 +1,5 @@
-// What a new office does first in each module. The steps are shown on Today until all are done.
+// The setup checklist of each module, for an office that is new to Mukda. The Today page shows the steps until all are
+// done.
 import {type Ability, type Caller, type Deps, listEnabledModules, type Reader, type Translate} from '#core'
 
 /**
@@ -12,8 +13,8 @@ type RecordStep = {
 }
 
 /**
- * A setup step whose module determines `isDone` itself. `label` and `about` are message keys. The step is shown even if
- * the office is not new.
+ * An item in a module's setup checklist for which the module supplies `isDone` directly, instead of a query. `label`
+ * and `about` are message keys. It is shown even in an office that is no longer new to Mukda.
  */
 type KnownStep = {label: string; about: string; href: string; isDone: boolean}
 

@@ -10,7 +10,10 @@ export type TaskTone = 'due' | 'breached' | 'info' | 'neutral'
 /** One of the records included in a task's `count`. */
 export type TaskItem = Pick<Task, 'verb' | 'dueOn' | 'cameOn' | 'tone' | 'isFromPaper'> & {about: Message; form: string}
 
-/** A task that counts more records than this stays a single row, which links to their list. */
+/**
+ * The most records that one task lists individually on the Today page. With more, the task is shown as a single row
+ * that links to the full list.
+ */
 export const maxTaskItems = 20
 
 /** A row on a user's Today page. A task without `dueOn` has been waiting since `cameOn`, or has no date. */
@@ -27,7 +30,10 @@ export type Task = {
    * task.
    */
   href: string
-  /** The form that finishes the task, if that is not at `href`. Today opens the form. */
+  /**
+   * The path of the form that completes the task, if it differs from `href`. The Today page links straight to this
+   * form.
+   */
   form?: string
   /**
    * A more specific description of the next action. If set, the Today page and calendars show it instead of `label`.
@@ -43,9 +49,15 @@ export type Task = {
    * awaiting an answer. A `note` is a link below the queue. A `standing` task needs no action now and is omitted.
    */
   kind?: 'signature' | 'request' | 'meeting' | 'note' | 'standing'
-  /** All the records included in `count`. The Today page shows them instead of the count. */
+  /**
+   * For a task that summarises several records, the complete list of those records. If it is set, the Today page shows
+   * them individually instead of showing `count`.
+   */
   items?: TaskItem[]
-  /** The task is to record what happened on paper, so 'Record from paper' lists it. */
+  /**
+   * True if the task asks the user to enter something that was done on paper. Such tasks are listed on the 'Record from
+   * paper' page.
+   */
   isFromPaper?: boolean
   /**
    * True if the task's `about` text names no person and nothing secret, so that it may be sent to an external calendar
@@ -59,8 +71,8 @@ export type Task = {
   /** The task's urgency. Defaults to `due`. */
   tone?: TaskTone
   /**
-   * Marks a task that triggers a notification but is only a note on the Today page, because it repeats another task or
-   * is someone else's work.
+   * Set for a task that only reminds the user, because it repeats another task or is someone else's work. It still
+   * triggers a notification, but the Today page shows it as a note.
    */
   isReminder?: true
   /**
@@ -108,7 +120,8 @@ export const buildTaskItemsIfSingle = (count: number, item: TaskItem): Pick<Task
 export async function loadTaskItems(count: number, read: () => Promise<TaskItem[]>): Promise<Pick<Task, 'items'>> {
   if (count === 0 || count > maxTaskItems) return {}
   const items = await read()
-  // Somebody may have changed a record since the count was read.
+  // Omit the items if their number differs from `count`. That happens when someone changes a record between the two
+  // queries.
   return items.length === count ? {items} : {}
 }
 

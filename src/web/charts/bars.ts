@@ -12,7 +12,7 @@ type BarRow = {label: string; count: number; href?: string; late?: number; shade
 /** Up to this total count, each item is drawn as a separate block instead of a continuous bar. */
 const maxBlocks = 19
 
-/** The minimum length of the scale, which keeps a single block from filling the row. */
+/** The chart's axis extends to at least this count, so that a count of one does not fill the whole row. */
 const minScaleLength = 5
 
 export function buildBarChart(title: string, rows: readonly BarRow[], t: Translate) {

@@ -5,7 +5,10 @@ import {blindIndex, type Keys} from '#lib'
 import type {Ctx} from '../http/context.ts'
 import type {FormValues} from './form.ts'
 
-/** The number of characters in the hash of a name, and in the hash of a value. */
+/**
+ * Each form field is represented by two hashes, one of its name and one of its value. Each hash has this many
+ * characters.
+ */
 const hashLength = 6
 const entryPattern = new RegExp(`.{${2 * hashLength}}`, 'g')
 
@@ -54,7 +57,7 @@ export function omitFromBaseline(baseline: string, names: readonly string[]): st
 }
 
 export type FormBaseline = {
-  /** The number of fields that the page had. */
+  /** The number of fields that the form had when it was displayed. */
   size: number
   has(name: string): boolean
   /** Whether the field had this value when the page was drawn. */

@@ -1,5 +1,6 @@
-// Fields that appear only while another field has a certain value. Each condition of a form gets a number. The field
-// carries that number, and so do the choices that meet the condition; `conditions.css` does the rest, without a script.
+// Shows a form field only while another field has a certain value, without JavaScript. Each such condition gets a
+// number, which is put on the dependent field and on the options that reveal it. `conditions.css` shows the field when
+// an option with the same number is selected.
 
 /**
  * Shows a field only while another `field` (a select, radio group or checkbox) has one of the values in `is`. A ticked
@@ -15,7 +16,10 @@ const maxConditions = 8
 
 const conditionKey = ({field, is}: VisibilityCondition): string => JSON.stringify([field, is])
 
-/** Numbers the conditions of a form. A condition on a field that the form does not have is ignored. */
+/**
+ * Gives a number to each distinct `shownIf` condition of a form's fields. A condition is ignored if it depends on a
+ * field that the form does not have.
+ */
 export function assignVisibilityConditionNumbers(
   fields: readonly {name: string; shownIf?: VisibilityCondition | undefined}[],
 ) {
@@ -24,10 +28,16 @@ export function assignVisibilityConditionNumbers(
   )
   const conditions = [...new Map(declared.map((each) => [conditionKey(each), each])).values()].slice(0, maxConditions)
   return {
-    /** The number of a field's condition, or null for a field that is always shown. */
+    /**
+     * Returns the position, from 1, of a field's show/hide condition among the form's conditions. Returns null for a
+     * field that is always shown.
+     */
     numberOf: (condition: VisibilityCondition | undefined): number | null =>
       (condition && conditions.map(conditionKey).indexOf(conditionKey(condition)) + 1) || null,
-    /** The numbers of the conditions that this choice meets, separated by spaces. */
+    /**
+     * Finds the visibility conditions that hold when the field `name` has `value`. Returns their numbers as a string
+     * such as '1 3', or null if none holds.
+     */
     metBy: (name: string, value: string): string | null =>
       conditions.flatMap(({field, is}, index) => (field === name && is.includes(value) ? index + 1 : [])).join(' ') ||
       null,

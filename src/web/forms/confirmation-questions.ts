@@ -27,8 +27,8 @@ export const hasTablePreservingTextarea = (fields: ResolvedFields): boolean => p
 export const acceptsConfirmationQuestions = ({state}: Ctx): boolean => state.body[confirmedField] !== undefined
 
 /**
- * Builds the hidden `confirmed` value of a form's model, which every template submits along with `submission` and
- * `version`.
+ * Builds a form's hidden `confirmed` field, which holds a hash of the confirmation questions shown to the user, or
+ * 'none'. Every form template submits it along with `submission` and `version`.
  */
 export const buildConfirmationHashField = ({detail, values}: FormState) => ({
   confirmed: String(detail.digest ?? values?.[confirmedField] ?? 'none'),

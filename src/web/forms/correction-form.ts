@@ -10,7 +10,9 @@ export const correctionReason = field.textarea(2000, {label: 'paperRecord.field.
 
 type Identified = {id: string; version?: number}
 
-/** What the form has loaded: the row itself, or a record with the row as its `entry`. */
+/**
+ * The result of a correction form's `load`: either the row to correct, or its parent record with that row in `entry`.
+ */
 type Loaded<Row> = Row | (Identified & {entry: Row})
 
 const getTargetRow = <Row extends Identified>(record: Loaded<Row>): Row => ('entry' in record ? record.entry : record)

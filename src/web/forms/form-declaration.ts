@@ -20,7 +20,10 @@ export type FormGroupOptions<Base> = {
    * is `<messages>.form.<name>`.
    */
   keyOf?(name: string): string
-  /** Returns the key of a form's success message. The default is `said` under the form's key prefix. */
+  /**
+   * Returns the message key of a form's success message. The default is `<prefix>.said`, where the prefix comes from
+   * `keyOf`.
+   */
   flashOf?(name: string): string
   /** Loads the record for forms that have no `load` of their own. */
   load?(ctx: Ctx): Awaitable<Base>
@@ -78,7 +81,10 @@ type Steps<Loaded, F extends Fields, Result, R> = {
   messages?: string
   /** Replaces the fields whose validation or presence depends on the record. */
   adapt?(record: R, ctx: Ctx): Awaitable<FieldOverrides<NoInfer<F>>>
-  /** Changes only how fields are shown, such as the choices that are read from the database. Null hides a field. */
+  /**
+   * Adjusts how fields are displayed, without changing their validation. For example, it can supply a dropdown's
+   * options from the database. Setting a field to null hides it.
+   */
   widgets?(record: R, t: Translate, ctx: Ctx, state: FormState): Awaitable<WidgetChanges<NoInfer<F>>>
   /** Returns the form's initial values in their stored format: dates as `YYYY-MM-DD`, money in satang. */
   values?(record: R, ctx: Ctx): Awaitable<object | null | undefined>
@@ -107,7 +113,7 @@ type Steps<Loaded, F extends Fields, Result, R> = {
   page?(record: R, t: Translate, ctx: Ctx): Awaitable<Partial<FormPageOptions>>
   /** The template, if it is not `form`. */
   view?: string | ((record: R) => Awaitable<string>)
-  /** The view model, if it is not that of a plain form. */
+  /** Builds a custom view model for the form's page. Omit it to use the standard one. */
   model?(record: R, shown: ShownForm, ctx: Ctx): Awaitable<Page>
   /**
    * Names a checkbox, such as 'remove', that skips all validation when ticked. In that case `run` must not use the

@@ -115,8 +115,9 @@ export const formGroup =
       createFormBaseline(deps.keys, ctx, version, listFormFieldNames(current), getInitialFormValues(current))
 
     /**
-     * Chooses the baseline (the hashes of the original values) to embed. A form that keeps an outdated version also
-     * keeps that version's baseline.
+     * Returns the form's hidden `baseline` value: hashes of the initial field values, used to merge concurrent edits.
+     * If the form is shown again with an outdated record version, the submitted baseline is reused so that the two
+     * still match.
      */
     function baselineToShow(ctx: Ctx, version: number | undefined, current: CurrentForm & {version: unknown}) {
       if (version === undefined || !form.values) return null
@@ -125,7 +126,8 @@ export const formGroup =
     }
 
     /**
-     * Merges another user's concurrent changes into a form that is shown again with a newer version than was submitted.
+     * When a submitted form is shown again, another user may have saved the record in the meantime. In that case, this
+     * merges their changes into the values that the form displays.
      */
     function withOthersChanges(ctx: Ctx, state: FormState, version: number | undefined, current: CurrentForm) {
       const {values} = state
@@ -142,7 +144,8 @@ export const formGroup =
      */
     async function mergeIntoRequest(record: R, ctx: Ctx): Promise<void> {
       const {body} = ctx.state
-      // Never merge a removal, because the user decided on the record as they saw it.
+      // Do not merge a request to remove the record with another user's concurrent edit. The user chose to remove it
+      // without having seen that edit.
       const isRemoval = Boolean(body[String(form.uncheckedIf ?? 'remove')])
       const baseline = form.merges && !isRemoval ? readOriginalFormValueHashes(deps.keys, ctx) : null
       if (!baseline) return
@@ -236,7 +239,8 @@ export const formGroup =
         return read.partial as Input<F>
       }
       if (form.previewIf && read.partial[form.previewIf] && problems.length === 0) {
-        // The preview embeds the current version, so the user must be warned of any concurrent change.
+        // The preview redisplays the form with the record's current version number, so a later save would not detect an
+        // edit made in the meantime. Warn the user about such an edit now.
         const isStale = version !== ((await form.version?.(record)) ?? 0)
         await showForm(ctx, {
           ...initialFormState,

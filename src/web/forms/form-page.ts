@@ -16,10 +16,13 @@ export type FormPageOptions = {
   verb: string
   action: string
   back: string
-  /** The version of the row the person saw. */
+  /** The record's version when the form was shown, used to detect concurrent edits. */
   version?: number
   hidden?: {name: string; value: string}[]
-  /** Names the row to which a field belongs, where rows have equal labels. It is shown in the list of conflicts. */
+  /**
+   * Returns the label of the row that contains a field, for forms that repeat the same fields in several rows. The list
+   * of edit conflicts uses it to tell those fields apart.
+   */
   rowLabelOf?(fieldName: string): string | undefined
   /** Set if the action cannot be undone. */
   grave?: true
@@ -66,10 +69,9 @@ function headingOfChanges({merge}: FormState): string {
 }
 
 /**
- * Lists the fields to show after an edit conflict, each with its current stored value. These are the fields that both
- * users changed. If there are none, the fields that only the other user changed are listed. If the form sent no hashes
- * of its original values, nobody can tell who changed what, so all fields that differ from the submitted input are
- * listed.
+ * After an edit conflict, lists the fields that both users changed, with their stored values. If there are none, it
+ * lists those that only the other user changed. Some forms do not send hashes of their original values, so who changed
+ * what is unknown. For those, it lists every field whose stored and submitted values differ.
  */
 function listConcurrentChanges(
   {version, rowLabelOf}: FormPageOptions,

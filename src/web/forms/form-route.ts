@@ -108,7 +108,7 @@ async function validateAttachmentTypes({state}: Ctx, found: readonly Problem[]):
   return wrong.filter(({message}) => !named.has(message.values?.name))
 }
 
-/** The caller of this request, with the one-time id of the submitted form. */
+/** Returns the request's `Caller` with the form's one-time submission ID added, if the form sent a valid one. */
 export function getCallerWithSubmissionId(ctx: Ctx): Caller {
   const submission = ctx.state.body.submission
   return typeof submission === 'string' && idPattern.test(submission)

@@ -56,7 +56,7 @@ export type FieldDefinition = {
    * .xls and .xlsb.
    */
   limits?: {mb: number; binaryMb?: number}
-  /** For a text field: suggestions, beside which anything else may be typed. */
+  /** Autocomplete suggestions for a text field. The user may also type any other text. */
   suggestions?: readonly string[]
   /** The value shown when the form has none for this field. */
   initial?: string | undefined

@@ -29,7 +29,10 @@ type TickPageOptions = Page & {
   /** The list's URL, including its query but not the page offset. */
   address: string
   tabs: {label: string; tabs: Tab[]; isYears?: boolean}[]
-  /** The message keys of the column headings: first the name column, then the cells. */
+  /**
+   * The message keys of the column headings. The first is for each row's name, followed by one for each of its other
+   * cells.
+   */
   heads: string[]
   none: string
   /** The bulk action's button label, and the number of selectable rows across all pages. Null for read-only users. */
@@ -54,7 +57,8 @@ export function buildCheckboxListPage<P extends TickPageOptions>(
   const next = rows.length > checkboxListPageSize ? from(before + checkboxListPageSize) : null
   const [head, ...columns] = heads.map((key) => t(key))
   const chosen = new Set([state.values?.ids ?? []].flat())
-  // The 'select all' label is set here, because the row count is not yet known when the fields are built.
+  // The label of the 'select all' checkbox includes the number of rows. It is set here because that number is not known
+  // when the form's fields are built.
   const label = t('list.tickAll', {count: act?.total ?? 0})
   const list = form.list.map((field) => (field.name === 'all' ? {...field, label} : field))
   return {

@@ -24,8 +24,8 @@ export function healthMiddleware({db, clock}: Pick<Deps, 'db' | 'clock'>): Middl
   async function currentStatus(): Promise<string> {
     if (await isRestoring(db)) return 'restoring'
     const isWritable = await canWrite(clock.now())
-    // The test write now fails too, so it will also show when the disk has space again. The failed sign-in is no longer
-    // needed as evidence.
+    // A recent sign-in that could not be saved (`failedAt`) normally keeps the status at 'cannot-write'. Once the test
+    // write fails too, forget that sign-in. The test write alone will then show when the disk has space again.
     if (!isWritable) failedAt = 0
     return isWritable && Math.abs(Date.parse(clock.now()) - failedAt) > failedSignInMs ? 'ok' : 'cannot-write'
   }

@@ -15,8 +15,8 @@ export const countRequests = (): Middleware =>
   }
 
 /**
- * Returns a function to await between the steps of a background job, which resolves when no request is in progress.
- * Waiting stops `maxWaitMs` after the start, so that a busy day or a slow upload does not stall the job.
+ * Creates a function that waits until no HTTP request is in progress. A background job awaits it between its steps. It
+ * stops waiting `maxWaitMs` after its creation, so that a busy day or a slow upload cannot stall the job.
  */
 export function createIdleWaiter(maxWaitMs: number): () => Promise<void> {
   const until = performance.now() + maxWaitMs

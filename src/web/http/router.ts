@@ -12,5 +12,5 @@ const required = createRequire(import.meta.url)('@koa/router') as typeof koaRout
  */
 export const Router = required.Router as unknown as new () => Router
 
-/** What a module adds its routes to. */
+/** The Koa router on which a module registers its routes. */
 export type Routes = Router

@@ -1,4 +1,5 @@
-// The card (partial `list/open-work`) that keeps unfinished work in sight on a page that shows only one year.
+// Builds the card that lists unfinished work from other years (partial `list/open-work`). Without it, a page that shows
+// one year at a time would hide that work.
 import type {Translate} from '#core'
 import {type Day, fiscalYearOf} from '#thai'
 

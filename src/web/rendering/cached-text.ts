@@ -4,8 +4,8 @@ import {getCompileCacheDir} from 'node:module'
 import {join} from 'node:path'
 
 /**
- * Caches a text that is slow to make, for the next start, in Node's compile cache folder. It is made anew when its
- * `sources` have changed, or the module that makes it (`import.meta.url`).
+ * Caches the result of a slow `make` function across restarts, in Node's compile cache folder. Pass the caller's
+ * `import.meta.url` as `module`. The text is regenerated when that file or any of `sources` changes.
  */
 export function cacheTextOnDisk(name: string, module: string, sources: readonly string[], make: () => string): string {
   const folder = getCompileCacheDir()

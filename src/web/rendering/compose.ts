@@ -1,5 +1,5 @@
-// Assembles each template once, so that a page costs only what varies: slots, plain partials and fixed messages are
-// inlined beforehand.
+// Preprocesses each Handlebars template once, so that rendering a page is faster. Layout slots, partials without
+// arguments and constant messages are inlined into the template's source.
 import type {Translate} from '#core'
 import {assetUrl} from './assets.ts'
 import {handlebarsRuntime} from './handlebars.ts'
@@ -26,7 +26,10 @@ function extendParentView(source: string, sources: Sources): string {
   return call && other && layout ? other.replace(layout, () => `${source.slice(0, -call.length)}${layout}`) : source
 }
 
-/** Puts a view's slots into its layout: what `{{#*inline}}` and a layout's `{{> main}}` would do at every rendering. */
+/**
+ * Merges a view's source with its layout, by pasting each `{{#*inline}}` block where the layout calls it, as in `{{>
+ * main}}`. Handlebars would otherwise repeat this work on every render.
+ */
 function inLayout(source: string, sources: Sources): string {
   const [call, path] = layoutCall.exec(source) ?? []
   const layout = path && sources.get(path)
@@ -53,7 +56,10 @@ function withPartials(source: string, sources: Sources, depth: number): string {
   })
 }
 
-/** The source of one template in one language, ready to compile. */
+/**
+ * Prepares a Handlebars template for compiling in one language. Its layout, partials, fixed translations and asset URLs
+ * are inlined into the source.
+ */
 export const composeTemplate = (source: string, sources: Sources, t: Translate): string =>
   withPartials(inLayout(extendParentView(source, sources), sources), sources, 5)
     .replace(fixedMessage, (_, key) => handlebarsRuntime.escapeExpression(t(key)))

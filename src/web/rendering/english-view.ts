@@ -25,7 +25,10 @@ const piece = new RegExp(
   'g',
 )
 
-/** Passes each value that is shown, and each message with values, through the helper `inEnglish`. */
+/**
+ * Rewrites a template so that Thai terms in its output are shown in English. For example, `{{name}}` becomes
+ * `{{inEnglish name}}`. Messages with placeholder values are wrapped in the same way.
+ */
 export function addTermTranslationToTemplate(path: string, source: string): string {
   if (untranslatedViews.test(path)) return source
   return source.replace(partTitle, '(inEnglish $&)').replace(piece, (unchanged, _tag, value, message) => {

@@ -17,7 +17,10 @@ type Failure = {
   problems: string[]
   typed?: string | undefined
   remedy?: RefusalFixLink | undefined
-  /** Confirmation questions for a script that submitted the form, with the `confirmed` value that accepts them. */
+  /**
+   * Set if the form needs confirmation before it is saved. A script that submitted the form receives the `questions`,
+   * and accepts them by submitting again with this `confirmed` value.
+   */
   askBack?: {questions: unknown; confirmed: unknown}
 }
 

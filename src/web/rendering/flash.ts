@@ -34,7 +34,10 @@ export function consumeFormSavedCookie(ctx: Ctx): boolean {
   return ctx.method === 'POST' ? ctx.status < 400 : isMarked || hasFlash(ctx)
 }
 
-/** The message to show once, taken from its cookie. */
+/**
+ * Reads and translates the one-time (flash) message from its cookie. The cookie is cleared, so that the message appears
+ * only once.
+ */
 export function takeFlash(ctx: Ctx): string | null {
   const cookie = readCookie(ctx, flashCookie)
   if (!cookie) return null

@@ -13,7 +13,7 @@ import {
 import {createObjectCache} from '#lib'
 import type {Lang} from '#thai'
 
-/** The groups in their order, each with its icon. */
+/** The icon of each group in the navigation menu. The order of the keys is the order of the menu. */
 export const groupIcons = {
   work: 'home',
   audit: 'briefcase',
@@ -39,9 +39,9 @@ export type NavEntry = {
    */
   hidden?: 'when-empty' | 'always'
   /**
-   * Whether this menu entry leads to an empty inbox for the user. Define it for a list that some users use only as an
-   * inbox, and whose rows are not always tasks. The entry is hidden if this returns true and the user has no pending
-   * task on its pages. The result is cached for a few minutes.
+   * Returns whether this entry's list is an empty inbox for the user. If so, the menu hides the entry, unless the user
+   * has a pending task on its pages. Define it for a list that some users use only as an inbox, and that can hold items
+   * other than tasks. The result is cached for a few minutes.
    */
   isEmptyInbox?(db: Reader, caller: Caller): Promise<boolean>
   shows(ability: Ability, actor: Actor, deps: Pick<Deps, 'modules' | 'config'>): boolean

@@ -57,8 +57,8 @@ function templatePart(name: string, defaults: Record<string, unknown>, render: R
 }
 
 /**
- * Lets nested blocks register with their enclosing block, as columns do with a table. Rendering is synchronous, so they
- * always belong to the innermost block that is collecting.
+ * Lets a Handlebars block collect data from the blocks nested in it, as `{{#table}}` collects its columns. One variable
+ * is enough to track the innermost open block, because rendering is synchronous.
  */
 function collector<Pieces>(part: string) {
   let open: Pieces | undefined
@@ -143,8 +143,8 @@ function column(title: string | undefined, {fn, hash}: HelperOptions): string {
     `<${head ? 'th scope="row"' : 'td'}${attribute('class', cellClass)}${attribute('data-label', label)}>`
   const start = startTag()
   const end = head ? '</th>' : '</td>'
-  // A template can generate columns in a loop. `from` then names an array in each row: the first such column shows the
-  // array's first item, the second column its second item, and so on.
+  // Columns generated in a template loop take their cells from an array in each row, named by `from`. The nth column
+  // with the same `from` shows `row[from][n]`, so count the earlier ones to find this column's index.
   const index = columns.filter((other) => other.from === from).length
   function listedCell(row: Row): string {
     const item = requireTemplateValue((row[from] as {as?: string}[] | undefined)?.[index], `#column from="${from}"`)

@@ -138,8 +138,8 @@ const compact = (css: string): string =>
     .replaceAll(';}', '}')
 
 /**
- * The whole stylesheet. `pages`: the texts of the views and their scripts; `ownDir`: the folder of our own rules;
- * `urlOf` gives the address of a font by its name.
+ * Builds the application's stylesheet from the fonts, Tabler's CSS and Mukda's own CSS in `ownDir`. `pages` is the
+ * source of all templates and scripts, and is used to drop unused Tabler rules. `urlOf` returns a font file's URL.
  */
 export function buildStylesheet(pages: readonly string[], ownDir: URL, urlOf: (name: string) => string): string {
   const faces = webFonts.map(

@@ -118,7 +118,10 @@ export function createTemplateHelpers(lang: Lang) {
      * not write it by hand.
      */
     inEnglish: (value: unknown) => (typeof value === 'string' ? termsInEnglish(value) : value),
-    /** The path of a partial whose last word comes from the model: `{{> (partial "partials/icon/" icon)}}`. */
+    /**
+     * Builds the path of a Handlebars partial from a folder and a name chosen at run time. Example: `{{> (partial
+     * "partials/icon/" icon)}}`.
+     */
     partial: (folder: string, name: string | undefined) => `${folder}${requireTemplateValue(name, 'partial')}`,
     /**
      * Builds the year selector. If the template passes no year, the second argument is Handlebars' options object and

@@ -22,7 +22,8 @@ async function opened(t: ExecutionContext, input?: string) {
   const other = openDatabase(url)
   t.teardown(() => Promise.all([db.destroy(), other.destroy()]))
   const names = async () => {
-    // Waits one turn of the event loop, because another process could not learn of a commit any sooner.
+    // The `other` connection stands in for a second process. Wait one turn of the event loop before reading, because a
+    // real process could not learn of a commit any sooner.
     await turn()
     const rows = await other.selectFrom('submission').select('id').orderBy('id').execute()
     return rows.map(({id}) => id.replaceAll('-', ''))

@@ -23,8 +23,8 @@ export async function openExampleOffice(t: ExecutionContext): Promise<SampleOffi
 }
 
 /**
- * Lists the URLs that could supply a sample of the royal decorations list. Normally one sample is taken per route, and
- * this route's sample is the development plan, so the decorations list must be added explicitly.
+ * Lists URLs from which to print a sample list of royal decoration nominees. The tests normally take one sample per
+ * route. This list shares its route with the staff development plan, so it would otherwise be missed.
  */
 async function decorationLists({db}: Deps): Promise<SampleCandidate[]> {
   const lists = await db
@@ -42,8 +42,8 @@ async function decorationLists({db}: Deps): Promise<SampleCandidate[]> {
 }
 
 /**
- * Lists candidates for receipts and invitation slips, which contain a code that is shown only once, in response to a
- * form.
+ * Lists form submissions that may produce a sample receipt or invitation slip. These documents cannot simply be opened
+ * by URL, because they contain a code that is shown only once, in the form's response.
  */
 async function formsWithCodes({db}: Deps): Promise<SampleCandidate[]> {
   const matters = await db.selectFrom('matter').select(['id', 'version']).orderBy('id', 'desc').limit(10).execute()
@@ -182,7 +182,8 @@ async function revealPetitioner({deps: {db}, clientFor}: SampleOffice) {
 }
 
 /**
- * Submits the year-end score sheet for approval, because the open request is printed with the agencies' result notices.
+ * Submits the year-end score sheet for approval. This produces samples of the agencies' result notices, which are
+ * printed with the pending approval request.
  */
 async function proposeClosingSheet({clientFor}: SampleOffice) {
   const hr = clientFor('hr-head')

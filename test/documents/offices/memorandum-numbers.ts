@@ -1,4 +1,4 @@
-// Records document numbers for the approval requests that become samples.
+// Gives memorandum numbers to the approval requests that are printed as sample documents.
 import {type SampleOffice, submitPrefilledForm} from './office.ts'
 
 /** The accounts that submit approval requests, each with the document number prefix of its unit. */

@@ -11,7 +11,10 @@ import {applyRealisticNames} from './realistic-names.ts'
 export type SampleOffice = {
   deps: Deps
   clientFor(reader: TestAccountName): Client
-  /** Documents that no query finds, such as those shown only as the answer to a form. */
+  /**
+   * Extra sample documents that cannot be discovered by querying the database. An example is a document that appears
+   * only in the response to a submitted form.
+   */
   extras?: SampleCandidate[]
 }
 

@@ -144,7 +144,8 @@ export async function openOrderSamplesOffice(t: ExecutionContext): Promise<Sampl
   })
 
   await insertOfficialFromForm(deps, 90, treasury, {firstName: 'สิทธิชัย', positionTitle: 'คลังจังหวัด'})
-  // The acting and delegation orders take effect later, so that the governor still signs every order of this office.
+  // The next orders appoint acting officials and delegate signing authority. Give them a future effective date, so that
+  // the governor remains the signer of all sample orders.
   const power = {cites: administrationAct, effectiveOn: '1/2/2570'}
   const acting = {position: 'นักวิชาการเงินและบัญชีชำนาญการ', untilOn: '28/2/2570'}
   await issue(
@@ -167,7 +168,8 @@ export async function openOrderSamplesOffice(t: ExecutionContext): Promise<Sampl
     await line({office: 'governor', toUnitId: province, position: acting.position, untilOn: '30/9/2570', ...limits}),
   )
 
-  // While this request waits, the department orders a higher salary, of which the signer must be warned.
+  // Submit an order for a salary of 26,000 baht. While it awaits approval, the department orders 27,000, so the printed
+  // request must warn the signer.
   const overtaken = {officialId: official.id, toSalary: '26,000'}
   const {request} = await propose(
     {kind: 'salary', subject: 'ให้ข้าราชการได้รับเงินเดือน', cites: civilServiceAct('57')},

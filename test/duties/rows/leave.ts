@@ -34,7 +34,10 @@ const warnedOnScreen: Case[] = [
   ['prime-minister/sick-leave-paid', leave('sick', '2026-05-29'), shortened],
 ]
 
-/** Builds a breach test row for leave that was approved on paper and ended long before the full check runs. */
+/**
+ * Builds a test case in which leave approved on paper breaks a rule. The leave ended long ago, and a full compliance
+ * check must still report it.
+ */
 const paperRow = ([rule, wrong, right, official]: Case): BreachRuleTestCase => ({
   rule,
   async arrange(t) {

@@ -66,7 +66,8 @@ export const rows: RuleTestRows = {
           dueOn: '2027-09-30',
           async perform(publishedOn, form) {
             await form.send()
-            // Mukda always dates its own publication today, so an earlier publication is recorded as an external link.
+            // Publishing on Mukda's own site always uses today's date. To test an earlier date, record a link to a
+            // publication on another site.
             if (publishedOn < deps.clock.today())
               await createFormSubmitterForLink(t, owner, `${address}/disclosure/link`).send({url, publishedOn}, picture)
           },

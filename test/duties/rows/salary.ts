@@ -36,8 +36,8 @@ const amend =
     issue((await form.send({...amendment, ...fields})).location?.replace(/\?.*/, '') ?? '')
 
 /**
- * Builds a breach test row in which a record is corrected after the salary order, and an amending order resolves the
- * breach.
+ * Builds a test case for the salary rule `name`. After the salary orders are issued, `change` corrects a record so that
+ * the rule is breached. Issuing an amending order must then resolve the breach.
  */
 const afterCorrection = (
   name: string,
@@ -76,8 +76,8 @@ export const rows: RuleTestRows = {
       async arrange(t) {
         const office = await setUpEmployeeWageRound(t)
         await approveOrder(t, office, await office.draftOrder())
-        // The duty exists only once a round has been started, and the second round cannot start before its payroll
-        // date.
+        // The test also checks next year's deadline, which exists only once that year's wage round has been started. A
+        // round cannot start before its payroll date, so move the clock forward temporarily.
         setToday(office.deps, '2027-09-01')
         await office.begin('2027-10-01-employees')
         setToday(office.deps, '2026-12-01')

@@ -69,8 +69,8 @@ const files = await Promise.all(
   ].map(createFileMutator),
 )
 /**
- * Mutators for .xls and .xlsb, which are rarely picked: a library parses them in a thread whose startup takes as long
- * as a hundred other inputs.
+ * Generators of corrupted .xls and .xlsb files. The fuzzer rarely picks them, because their parser runs in a separate
+ * thread. Starting that thread takes as long as testing a hundred other inputs.
  */
 const binary = await Promise.all([savedAs('xls'), savedAs('xlsb')].map(createFileMutator))
 

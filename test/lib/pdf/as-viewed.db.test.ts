@@ -101,7 +101,7 @@ test('a PDF with only an owner password can be merged, including its encrypted s
 
 quick(test)('an encrypted stream without a declared length is not truncated, whatever its last byte', async (t) => {
   const sheet = createPdfKitDocument({ownerPassword: 'owner', compress: false})
-  // About one encrypted stream in 256 ends in a carriage return.
+  // Create 1,000 streams, so that some end in a carriage return after encryption. That happens to about one in 256.
   for (let count = 0; count < 1000; count += 1) sheet.ref({}).end(Buffer.from('the end'))
   const file = (await finishPdfDocument(sheet.addPage()))
     .toString('latin1')

@@ -54,7 +54,10 @@ async function linkTargets(t: ExecutionContext) {
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve))
   t.teardown(() => server.close())
 
-  /** Converts a file, and asserts that no target was read. Returns the PDF, or the reason why there is none. */
+  /**
+   * Converts a document to PDF, and asserts that the converter opened none of the files or URLs that the document links
+   * to. Returns the PDF, or the reason why the conversion failed.
+   */
   async function convert(name: string, file: Buffer) {
     connections = 0
     for (const path of files) utimesSync(path, 0, 0)

@@ -1,4 +1,5 @@
-// What a reader without Thai gets from the findings' workbook and from a report that awaits a decision.
+// Tests what a user who reads only English sees in the export of findings, and in an audit report that awaits a
+// decision.
 import {read as readWorkbook, utils} from '@e965/xlsx'
 import test from 'ava'
 import {postAndAssertAccepted, readPageJson, returnForRevisionInput} from '../../support/audit/audit-plans.ts'

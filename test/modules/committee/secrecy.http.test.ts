@@ -7,7 +7,7 @@ import {listBrokenPages} from '../../support/page-faults.ts'
 import {createTestPerson} from '../../support/people.ts'
 import {disablePermissionReplay} from '../../support/replay.ts'
 
-/** All pages and files on which an agenda item could leave a trace. */
+/** Lists the URLs of all pages and downloads that could reveal an agenda item, including searches for `word`. */
 const wherever = (meeting: string, word: string) => [
   '/',
   '/meetings',

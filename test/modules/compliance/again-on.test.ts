@@ -155,7 +155,10 @@ function stored(rule: Rule, input: Facts, day: Day, own: OfficeParameter[]): str
   return JSON.stringify([outcome, dueOn, nextOn, fingerprint, serialiseRuleResultGrounds(rule, evaluation)])
 }
 
-/** Lists the rules whose result changes before its recheck date. */
+/**
+ * Describes each compliance rule whose result changes before the date on which it is due to be rechecked. The list
+ * should be empty.
+ */
 function early(catalogue: Catalogue, input: Facts, on: Day, own: OfficeParameter[] = []): string[] {
   return [...catalogue.rules.values()].flatMap((rule) => {
     const standing = snapshotFacts(rule.subject, input, on, calendar)

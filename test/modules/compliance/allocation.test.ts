@@ -102,8 +102,8 @@ test('for a duty repeated at intervals, an action recorded for a specific unfulf
 })
 
 /**
- * Returns, for each time that a recurring duty was performed, the start of the period that the action fulfils. All
- * dates are given as days since the duty began.
+ * Returns the start of the period to which each performance of a recurring duty is allocated. Each input pair holds the
+ * day it was performed and the start of the period it was recorded for. All values are days since the duty began.
  */
 function answeredStarts(...pairs: [day: number, named: number][]) {
   const acts = pairs.map(([day, named]) => ({day: addDays(startsOn, day), roundCountsFrom: addDays(startsOn, named)}))

@@ -52,7 +52,8 @@ for (const [what, answeredOn, expected] of [
     await answerOn(answeredOn)
     t.like(await countsIn(2570), expected)
     t.like(await countsIn(2571), {checked: 0})
-    // An upgrade gives the current result an occurrence key, and leaves earlier results without a key.
+    // Simulate the data left by an upgrade of Mukda: the current compliance result has an `occurrence` key, but its
+    // earlier results have none. The counts must not change.
     await deps.db.updateTable('ruleResult').set({occurrence: '1'}).where('ruleId', '=', ruleId).execute()
     t.like(await countsIn(2570), expected)
   })

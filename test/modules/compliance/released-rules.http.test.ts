@@ -15,7 +15,8 @@ const charter = 'comptroller-general/charter-reviewed-yearly'
 const {rules} = loadReleasedRules(3)
 
 /**
- * Returns a rule as it was exported by the release that used data format 3, optionally with different parameter values.
+ * Returns a compliance rule as an older Mukda release (data format 3) exported it. `numbers` overrides the rule's
+ * parameter values.
  */
 function exportedRule(id: string, numbers = {}) {
   const released = rules.find(({file}) => file.id === id)!

@@ -14,8 +14,9 @@ const supportedBy: Partial<Record<LegalBasisCertainty, LegalFact['certainty'][]>
 }
 
 /**
- * Rules that may cite a legal provision that is less well verified than the rule. Each relies only on the verified part
- * of the provision, or treats a failure of the unverified part as a departure from practice.
+ * A rule marked as verified must normally cite only verified legal provisions. These are the allowed exceptions, each
+ * with its reason. Either the rule uses only the provision's verified part, or it reports a failure of the unverified
+ * part as poor practice rather than a breach of law.
  */
 const explained: Record<string, string> = {
   'civil-service/employee-leave-paid LV-13': 'The paid days were read in the guidance of other agencies.',

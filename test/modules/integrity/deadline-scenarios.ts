@@ -223,9 +223,9 @@ export function generateCaseScenario(dice: readonly number[]): CaseScenario {
   const running = [...written.values()].filter(({lastDay, metOn}) => metOn === null && lastDay >= day)
   const today = plus(running[(dice[1] ?? 0) % (running.length + 1)]?.lastDay ?? day, (dice[2] ?? 0) % 2)
   const [inquiry, answer, decision] = ['inquiry', 'answerObjection', 'decideObjection'].map((name) => written.get(name))
-  // Removes two expected deadlines that do not apply. The duty to report a delay at 180 days is not shown during an
-  // inquiry's first 120 days. A committee member who was removed because an objection was not decided in time no longer
-  // has to answer the objection.
+  // Drop two expected deadlines where they do not apply. `reportDelay`, the report due after 180 days, is not shown
+  // during an inquiry's first 120 days. `answerObjection` lapses if an objection to a committee member is not decided
+  // in time, because the member is then removed.
   if (longFrom && inquiry?.lastDay === plus(longFrom, 120) && today <= inquiry.lastDay) written.delete('reportDelay')
   if (answer?.metOn === null && decision && today > decision.lastDay) written.delete('answerObjection')
   return {receivedOn, steps, written: [...written.values()], today}

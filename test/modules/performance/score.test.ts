@@ -45,7 +45,8 @@ function independent(points: readonly number[], targets: number[], value: number
       bigint,
       bigint,
     ]
-    // y = (y0 (x1 - x) + y1 (x - x0)) / (x1 - x0), halves rounded up
+    // Interpolate linearly between the two targets: y = (y0 (x1 - x) + y1 (x - x0)) / (x1 - x0). Round to the nearest
+    // integer, with halves rounded up.
     const over = x1 - x0
     const sum = y0 * (x1 - BigInt(x)) + y1 * (BigInt(x) - x0)
     return Number((2n * sum + over) / (2n * over))

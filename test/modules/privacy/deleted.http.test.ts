@@ -41,8 +41,8 @@ async function office(t: ExecutionContext) {
   }
 
   /**
-   * Asserts that the records `ids` are offered for disposal. Also asserts that a legal hold on the first record removes
-   * only that record from the offer, and that a legal hold on the official concerned removes all the records.
+   * Asserts that exactly the records `ids` are eligible for disposal. Then checks two legal holds: one on the first
+   * record excludes only that record, and one on the official excludes them all.
    */
   async function offers(kind: string, ids: string[]) {
     t.deepEqual(await lists.offered(kind), ids)

@@ -51,7 +51,7 @@ const byHand: Record<string, number> = {
   '4.2': 100, // Six programmes were approved before fieldwork; four reports had their working papers reviewed.
   '4.3': 100, // All three closed findings were verified.
   '5.1': 0,
-  '5.2': 100, // All three decided audit reports were sent.
+  '5.2': 100, // Three audit reports have received a decision, and all three were sent out.
   '6.1': 100,
   '6.2': 100, // The charter was reviewed on 30 December 2568, and is next due by the end of fiscal year 2570.
   '6.3': 100,
@@ -64,7 +64,7 @@ const byHand: Record<string, number> = {
   '9.1': 100, // All twelve auditable areas have a risk assessment for 2569 and 2570.
   '9.2': 100, // The long-term plan covers 2568 to 2571.
   '9.3': 100,
-  '9.4': 75, // Both annual plans are based on a risk assessment, but one was approved two days late.
+  '9.4': 75, // Standard 9.4 scores 75%: both annual plans are based on a risk assessment, but one was approved two days late.
   '9.5': 100,
   '10.1': 100,
   '10.2': 100,
@@ -90,7 +90,7 @@ const byHand: Record<string, number> = {
   '14.5': 100,
   '14.6': 100,
   '15.1': 100,
-  '15.2': 50, // All closed findings were verified, but none of the eight open ones was followed up in 60 days.
+  '15.2': 50, // Standard 15.2 scores 50%. All closed findings were verified, but none of the eight open findings was followed up within 60 days.
 }
 
 const shown = (percent: number): string => `${Math.floor(percent + 1e-9)}%`
@@ -216,7 +216,8 @@ test.serial('the monitoring page shows each quarter’s figures, with links to t
 })
 
 test.serial('each missing item appears once in the to-do list, however many standards require it', async (t) => {
-  // Five items that the records show to be missing, and six that need manually added evidence.
+  // Expect five to-do items for gaps found in the audit records, and six for standards whose evidence must be added by
+  // hand.
   t.is((await house.chief.getJson('/audit/quality')).json().todo.length, 5 + 6)
   // By this date a whole fiscal year has passed without a review of the charter.
   const later = (await serve(t, {...house.deps, clock: fixedDateClock('2027-10-01')})).as(house.chief.cookie)

@@ -111,7 +111,7 @@ async function play(t: ExecutionContext, given: Case) {
     amend: office.amend,
   }
 
-  /** Returns the official's lines from the annexes of a round's printed orders. */
+  /** Reads the test official's increase and arrears from the table attached to each printed order of a salary round. */
   async function annexes(round: string) {
     const all = await Promise.all((await ordersOf(round)).map((order) => readPageModel(hr, `${order}/print`)))
     const his = (rows?: {name: string; figures: string[]; months: string}[]) => rows?.find((row) => row.name === name)
@@ -208,7 +208,8 @@ async function playMoves(t: ExecutionContext, {arrivals, movedOn}: MoveCase) {
     }
     const {round, row} = drafted
     let order = await office.takeOver(drafted.order)
-    // The round reopens if the new draft needs more data about the newcomer.
+    // Being redirected to the salary round instead of a new draft order means that the round needs more data about the
+    // newly arrived official. Enter that data and draft the order again.
     if (order === round) {
       await save(`${(await row('โท')).href}/answers`, answers)
       await save(`${round}/orders`)
@@ -230,8 +231,8 @@ async function playMoves(t: ExecutionContext, {arrivals, movedOn}: MoveCase) {
   for (const arrival of [...arrivals, 'amend' as const]) await acts[arrival]()
   await runJobsOrFail(t, deps)
   t.deepEqual((await readPageModel(hr, salaryAmendmentsUrl)).items, [])
-  // This province gives the increase to the official who is on its payroll on 1 September: either the leaver or the
-  // newcomer. The increase is 2 % of that official's calculation base (24,410 or 36,470 baht), rounded up.
+  // The expected salaries of the leaver and the newcomer, in satang. Only the one who is on this province's payroll on
+  // 1 September gets an increase. It is 2 % of that official's calculation base (24,410 or 36,470 baht), rounded up.
   const due = movedOn <= '2027-09-01' ? [2_800_000, 3_007_000] : [2_849_000, 2_934_000]
   t.deepEqual([await office.salaryOf(leaver), await office.salaryOf(newcomer)], due)
 }

@@ -97,8 +97,8 @@ test('a resignation effective on 1 April excludes the official from the increase
 })
 
 /**
- * Sets up an October order that was sent to the paying office, after which the official เอก is recorded as moved out
- * and โท as moved in.
+ * Sets up an October salary order that has been sent to the paying office. Two backdated transfers are then recorded:
+ * the official named เอก moves out of the province, and the official named โท moves in.
  */
 async function lateMoves(t: ExecutionContext) {
   const office = await setUpSalaryAmendmentOffice(t)

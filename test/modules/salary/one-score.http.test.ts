@@ -1,4 +1,5 @@
-// A score is stored once, in the appraisal round, wherever it is imported, screened or corrected.
+// Tests that an official's appraisal score is stored only in the appraisal round, no matter on which page it is
+// imported, screened or corrected.
 import test, {type ExecutionContext} from 'ava'
 import {scheduleJob} from '#services/jobs'
 import {extractErrorText, postAcceptedForm} from '../../support/committee/meetings.ts'
@@ -164,7 +165,8 @@ test('a salary round can be completed by submitting nine forms', async (t) => {
   await save(`${round}/proposal`)
   t.is((await submitWithOverrides(hr, `${round}/orders`, {screening: 'เห็นชอบ'})).status, 422)
   await save(`${round}/orders`, screening)
-  // Submitting, signing and numbering the round's orders takes three of the nine forms.
+  // The whole salary round takes nine form submissions. `issue` makes three of them: submitting, signing and numbering
+  // the orders.
   await office.issue((await readPageModel(hr, round)).orders[0].href)
   const notification = `${round}/notification`
   t.deepEqual(await htmlProblems((await hr.get(notification)).text), [])

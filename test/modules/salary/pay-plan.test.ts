@@ -158,8 +158,9 @@ test('arrears with a change of rate agree with a calculation from the lengths of
 })
 
 /**
- * Lists the monthly arrears for the months before a salary increase of 1 April. The increase is fifth in the recording
- * sequence, so rows with a higher `step` were recorded after it.
+ * Calculates the back pay owed for each month before a salary increase of 1 April, given extra salary history `rows`. A
+ * row's `step` is the order in which it was entered. The increase has step 5, so a row with step 6 was entered after
+ * it.
  */
 const owedBefore = (...rows: PayRow[]) =>
   calculateEarlierArrears([start, ...rows, row(5, april, 20_600, ofRound('april'))], 'april', april).map(

@@ -1,5 +1,5 @@
-// Tests that a paying office that pays exactly what its lists state has paid what is due. The arrears cover eight
-// months, April to November.
+// Tests the payment lists sent to the office that pays salaries. The amounts on all the lists must add up to exactly
+// what each official is owed. The arrears cover eight months, April to November.
 import test, {type ExecutionContext} from 'ava'
 import {setUpSalaryAmendmentOffice} from '../../support/late-papers.ts'
 

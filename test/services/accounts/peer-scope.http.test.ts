@@ -95,7 +95,8 @@ test('a user can confirm a colleague’s assignment to the user’s own role in 
     const {accountId} = await staff(treasury)
     for (const unitId of [lands, province]) {
       const waiting = await grant(accountId, role, unitId)
-      // HR and the front office read all grants, because they handle the signed orders.
+      // HR and the front office get 403 instead of 404. They can see every role assignment, because they handle the
+      // signed orders.
       await assertRefused(t, peer, waiting, ['hr-officer', 'front-office'].includes(role) ? 403 : 404)
       t.is(await confirm(chief, waiting), 303)
     }

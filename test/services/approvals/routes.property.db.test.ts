@@ -28,7 +28,10 @@ const twoSided = approverOffices.flatMap((maker, at) =>
   }),
 )
 
-/** Every approval route made of any subset of opinion steps followed by a deciding approver. */
+/**
+ * All approval routes that end in a decision. For each possible decider, there is one route for each combination of
+ * earlier offices that give an opinion first.
+ */
 const decided = approverOffices.slice(1).flatMap((last, at): ApprovalRouteTemplate[] =>
   [0, 1, 2, 3, 4, 5, 6, 7].flatMap((choice) => {
     const before = approverOffices.slice(0, at + 1).filter((_, bit) => choice & (1 << bit))

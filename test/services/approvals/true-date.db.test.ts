@@ -3,7 +3,10 @@ import {allRoutes} from '#services/api/description.ts'
 import {loadApprovalKinds} from '#services/approvals'
 import {testDeps} from '../../support/app.ts'
 
-/** For each approval type, the forms that accept a past date for a document or its amendment. */
+/**
+ * For each type of approval request, the routes of the forms on which a user can backdate the document or its
+ * amendment.
+ */
 const datedForms: Record<string, string[]> = {
   'agreement-closing': ['/agreements/closings/:id/proposal', '/agreements/closings/:id/from-paper'],
   'annual-audit-plan': ['/audit/plans/:id/proposal'],

@@ -78,7 +78,8 @@ onBoth(test)('a backup restored into another database engine and back preserves 
   t.like(await restoreBackup(beside, keys, made.file), {records: made.records, attachments: made.attachments})
   t.deepEqual(await contentOf(beside), before)
 
-  // In the MySQL test pass, the data also goes through MariaDB before it returns.
+  // When the tests run against MySQL, also restore the backup into MariaDB and take the second backup from there. This
+  // tests moving data between the two.
   const last = isMysqlTestRun && findInstalledProgram('mariadbd') ? await emptyMariadb(t) : beside
   if (last !== beside) await restoreBackup(last, keys, made.file)
 
@@ -147,7 +148,8 @@ test('backup and restore report each step, with progress that rises from start t
         fractions.toSorted((a, b) => a - b),
         step,
       )
-      // A database server only estimates how many rows there are to write.
+      // Progress should run from near 0 to near 1. Skip this check for the 'writing' step on a database server, where
+      // the total row count is only an estimate.
       if (step !== 'writing' || !process.env.TEST_DATABASE_SERVER)
         t.true(fractions[0]! < 0.2 && fractions.at(-1)! > 0.9, step)
     }

@@ -395,9 +395,9 @@ quick(test)(
   'every approval type that can require verification has a test case for the four-account office',
   async (t) => {
     const kinds = [...(await loadApprovalKinds((await testDeps(t)).modules))]
-    // Two approval types need no test case. `service-link` is the referral of a petition: a person whom the petition
-    // concerns cannot open it, and so cannot enter its signed letters. `risk-report` qualifies only because it shares
-    // its implementation with the risk plan.
+    // Two approval types need no test case. `service-link` (a petition's referral) cannot be entered by a person whom
+    // the petition concerns, because they cannot open it. `risk-report` has a conflict-of-interest check (`stake`) only
+    // because it shares code with the risk plan.
     const covered = ['service-link', 'risk-report', ...rows.map(({kind}) => kind)]
     t.deepEqual(
       kinds.flatMap(([name, {stake}]) => (stake && !covered.includes(name) ? name : [])),

@@ -111,7 +111,8 @@ const has = (reasons: Reasons) => (column: string) => columnsOf(reasons).some((l
 onceOf(test)('the audit trail records every column that an action fills or changes', async (t) => {
   const isUntold = has(untold)
   const isUntoldAtFirst = has(untoldAtFirst)
-  // Foreign keys of a new row are exempt: they only say where the row belongs, and the event contains the names.
+  // The audit trail need not log a new row's foreign keys (columns ending in `Id`). They only link the row to other
+  // records, which the event already names.
   const isKnown = (column: string) => isUntoldAtFirst(column) || column.endsWith('Id')
   const found = await loadExampleTrailGaps()
   const holes = found.untold.filter(({column, how}) => !isUntold(column) && !(how === 'filled' && isKnown(column)))

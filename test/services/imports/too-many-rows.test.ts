@@ -1,5 +1,5 @@
-// A file may have `extraRowAllowance` rows in addition to its table, but the error must name the limit that the upload form
-// shows.
+// Tests the error for an uploaded file with too many rows. The parser reads up to `extraRowAllowance` rows beyond the
+// limit shown on the upload form. The error must quote the form's limit, without that allowance.
 import test from 'ava'
 import {translator} from '#core'
 import {fixedDateClock, type Refusal} from '#lib'

@@ -21,7 +21,7 @@ async function house(t: ExecutionContext) {
   return {deps, provinceId, hr, chief, take, client: (await serve(t, deps)).as(hr.cookie)}
 }
 
-/** The problem reported at the field `number`. */
+/** Asserts that `act` throws a `Refusal`, and returns the message of its first validation problem. */
 const refusalOf = async (t: ExecutionContext, act: () => Promise<unknown>) => {
   const refused = await t.throwsAsync(act, {instanceOf: Refusal})
   return refused?.problems[0]?.message

@@ -16,7 +16,8 @@ const entry = fc.record({
 test('the search index returns exactly the record groups in the date range that match every trigram, newest first, and never splits a day across batches', (t) => {
   fc.assert(
     fc.property(fc.array(entry, {maxLength: 600, size: 'max'}), fc.option(day), day, (entries, from, to) => {
-      // Each trigram has three index rows, numbered 0 to 2. The number 3 marks an entry without that trigram.
+      // The test splits each trigram's index data over three rows. An entry's `lists[trigram]` says which row (0 to 2)
+      // holds the entry, or is 3 if it does not contain that trigram.
       const bucketsOf = (some: typeof entries) =>
         sortUniqueBuckets(Uint32Array.from(some, (it) => calculateSearchBucket(it.day, it.id)))
       const rowsOf = (trigram: number) =>

@@ -94,8 +94,9 @@ const having = (records: Known[], kind: string, word: string) =>
   records.filter((it) => it.kind === kind && it.keys.some((key) => key.includes(word)))
 
 /**
- * Builds a search query for the first, middle and last record of each group of records with the same `sort` value. The
- * query is the start, middle or end of the record's text, whichever matches the fewest records.
+ * Builds sample searches. It groups the records by `sort`, and takes the first, middle and last of each group. For
+ * each, it searches for nine characters from the start, middle or end of the text, whichever matches the fewest
+ * records.
  */
 const questionsOf = (records: Known[]) =>
   [...Map.groupBy(records, ({sort}) => sort).values()].flatMap((some) =>

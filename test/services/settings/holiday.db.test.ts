@@ -50,7 +50,8 @@ test('a holiday change made by one process is immediately visible to another', a
   const before = await holidayCalendar(second)
   t.is(await holidayCalendar(second), before, 'kept while nothing is said')
   await transact(deps, caller, (tx) => addHoliday(tx, {day: '2027-03-05', name: 'งานมุกดาหาร', reason}))
-  // Yield to the event loop, because another process could not learn of the change any sooner.
+  // Wait one turn of the event loop before reading. `second` stands for another process, which could not see the change
+  // any sooner.
   await turn()
   t.is((await holidayCalendar(second)).holiday('2027-03-05'), 'งานมุกดาหาร')
 })

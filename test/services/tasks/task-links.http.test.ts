@@ -34,7 +34,8 @@ function faultOf({label, href, count, about}: Task, html: string): string | null
   // The readiness count is a percentage, not a number of rows.
   if (count === undefined || label.key === 'quality.tile.ready') return null
   const part = anchor ? main.slice(main.indexOf(`id="${anchor}"`)) : main
-  // A page for a fiscal year links to records even when its list is empty, so count only its list rows.
+  // Normally, each link that contains a record ID counts as a row. A fiscal year's page has such links even when its
+  // list is empty, so its rows are counted by CSS class instead.
   const row = yearShown ? /class="(row-link|awaits-note)"/g : /(href|action|value)="[^"]*[0-9A-Z]{26}/g
   const rows = part.match(href === '/new-year' ? /class="row-mark">\d/g : row)?.length ?? 0
   return rows < Math.min(count, firstPage) ? `${rows} rows for ${count}` : null

@@ -55,8 +55,8 @@ async function breaches(office: SimulatedOffice, compare: CompareValues<'rules'>
 }
 
 /**
- * Reports every breach of a rule for which the model has no duty. Reads the table directly, because no user sees all
- * results.
+ * Reports unexpected compliance breaches: those of rules for which the simulation tracks no duty. It queries the
+ * results table directly, because no single user can see all results.
  */
 async function otherBreaches(office: SimulatedOffice, compare: CompareValues<'other breaches'>) {
   const byRule = dutiesByRule(office)
@@ -80,7 +80,8 @@ export const deadlineComplianceCheck = defineSimulationCheck({
       await forecasts(office, compare)
       await breaches(office, compare)
       if (office.playsAllStories) await otherBreaches(office, compare)
-      // Damage to the trail stays, and every run ends on a 1 December, so one verification a year finds all damage.
+      // Verify the audit trail only once a year, on 1 December. That is enough, because corruption never disappears and
+      // every simulation ends on that date.
       if (office.today.endsWith('12-01')) {
         const {ok, problems} = await verifyTrail(deps, {modules: deps.modules, ...(lastSeal && {against: lastSeal})})
         compare('trails', 'against last year’s seal', {ok, problems}, {ok: true, problems: []})

@@ -25,8 +25,8 @@ export const formerPostHolderAccessCheck = defineSimulationCheck({
         const client = await office.client(person)
         const pages = model.pagesOfPost.filter((page) => page.post === post)
         for (const [at, {href}] of pages.entries()) {
-          // Most pages are requested only once for each former office holder. The first page listed for the position,
-          // and the pages of unfinished work, are requested at every check.
+          // Try most pages only once for each person who has left a position. Two kinds are retried at every check: the
+          // first page in the position's list, and the pages of unfinished work.
           const key = `${name} ${stays.length} ${href}`
           const isCurrent = at === 0 || model.matters.has(href)
           if (tried.has(key) && !isCurrent) continue

@@ -18,7 +18,8 @@ export const unfinishedWorkVisibilityCheck = defineSimulationCheck({
     const followed = new Set<string>()
     return async () => {
       const {holders, matters} = office.model
-      // A link is followed when it is new to its reader, and again in each new fiscal year.
+      // Each home page link is checked only once per user. Reset this on 1 October, so that every link is checked again
+      // in the new fiscal year.
       if (office.today.endsWith('10-01')) followed.clear()
       const pages = new Map<string, Promise<string[]>>()
       const links = (post: SimulatedStaffPosition, path: string) =>

@@ -1,4 +1,5 @@
-// The audit unit's yearly duties, and the duty to carry out each plan.
+// The simulation's model of what the audit unit must do and by when. It covers the duties that recur every year and the
+// duty to carry out each audit plan.
 import {addMonths, type Day, dayInFiscalYear, fiscalYearOf} from './days.ts'
 import type {Duty, OfficeModel} from './records.ts'
 
@@ -8,9 +9,9 @@ export const buildDutyDueAtYearEnd = (rule: string, year: number): Duty => ({
 })
 
 /**
- * Builds a yearly duty for the fiscal year `year`. `previousActs` has the dates on which the previous year's duty was
- * performed. The deadline is twelve months after the last such date within the previous fiscal year. If there is no
- * such date, the deadline is the end of `year`.
+ * Builds the expected deadline of a yearly duty in fiscal year `year`. The duty is due twelve months after it was last
+ * performed in the previous fiscal year, according to the dates in `previousActs`. If it was not performed in that
+ * year, it is due at the end of `year`.
  */
 export function buildDutyDueOnAnniversary(rule: string, year: number, previousActs: Day[]): Duty {
   const lastOn = previousActs.findLast((day) => fiscalYearOf(day) === year - 1)
@@ -43,8 +44,8 @@ export class PlanProgress {
   #finishedItems = new Set<string>()
 
   /**
-   * Registers an approved plan and returns the duty to carry it out. An item keeps its key when it is carried into
-   * another year.
+   * Adds an approved audit plan to the simulation's model, and returns the compliance duty to complete the plan.
+   * `items` are the keys of its audits. An audit carried over to a later year's plan keeps the same key.
    */
   approve(year: number, day: Day, items: string[], droppedItems: string[]): Duty {
     const duty = buildDutyDueAtYearEnd('comptroller-general/annual-plan-carried-out', year)

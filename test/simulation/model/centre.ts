@@ -1,4 +1,5 @@
-// The Damrongtham centre's register and deadlines, worked out from the events.
+// Calculates the report totals and deadlines that the simulation expects for the Damrongtham centre, from the simulated
+// status changes of its petitions.
 import {addDays, type Day, workingDays} from './days.ts'
 import type {Duty} from './records.ts'
 

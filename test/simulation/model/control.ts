@@ -1,4 +1,5 @@
-// The deadlines of internal control and risk management, and the weaknesses that pass from one year to the next.
+// The simulation's expectations for internal control and risk management: the deadlines, and the unresolved control
+// weaknesses that carry over to the next year.
 import {addDays, dayInFiscalYear} from './days.ts'
 import type {Agency, Duty} from './records.ts'
 

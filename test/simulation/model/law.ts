@@ -28,8 +28,8 @@ export const countRemainingVacationDays = (person: Person, year: number): number
   10 + calculateCarriedVacationDays(person, year) - countLeaveDaysInYear(person, 'vacation', year)
 
 /**
- * The calculation bases for salary increases by level: the Civil Service Commission's table of 2560, with the extended
- * ceilings.
+ * The Civil Service Commission's table of 2560 for salary increases, by position level. An increase is a percentage of
+ * `lower` if the salary is below `split`, and otherwise of `upper`. `ceiling` is the level's extended maximum salary.
  */
 const bases: Record<string, {split: number; lower: number; upper: number; ceiling: number}> = {
   ปฏิบัติการ: {split: 20_955, lower: 17_980, upper: 23_930, ceiling: 43_600},
@@ -92,9 +92,9 @@ export const isDutyBreached = ({dueOn, doneOn, hasMissedOtherLimit}: Duty, today
   hasMissedOtherLimit || (doneOn ?? today) > dueOn
 
 /**
- * Expands the duty to follow up an audit finding, which recurs at a fixed interval. Returns `first`, plus the next
- * interval's duty for each deadline that was missed. A late follow-up fulfils the duty of the interval in which it
- * happens. Any other kind of duty is returned alone.
+ * An audit finding must be followed up at fixed intervals, and each missed deadline starts another interval. Returns
+ * `first`, plus one duty for each such further interval. A late follow-up counts for the interval in which it happens.
+ * For any other kind of duty, returns just `first`.
  */
 export function expandFollowUpRounds(first: Duty, today: Day): Duty[] {
   if (first.rule !== followUpRule || !isDutyBreached(first, today)) return [first]

@@ -91,7 +91,10 @@ export type Employee = Pick<Person, 'name' | 'officialId' | 'enteredOn' | 'leave
 /** An order about an official. The contracts of government employees are in `Employee`. */
 export type Order = {person: Person; kind: string; orderedOn: Day; effectiveOn: Day; href: string}
 
-/** A complaint against an official. Every story that opens one records it here, because the office publishes their number. */
+/**
+ * A complaint against an official. Simulation scenarios must record every complaint that they open, because the office
+ * publishes the total count.
+ */
 export type Complaint = {category: string; receivedOn: Day; finishedOn?: Day}
 
 export type FiledDocument = {

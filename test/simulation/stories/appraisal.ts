@@ -94,7 +94,8 @@ export async function* playAppraisalRound(
 
   yield workDayAfter(increaseFrom, dice.chance(0.15) ? 7 : 2)
   const level = dice.between(3, 5)
-  // The form has several segments if the unit's head changed during the round.
+  // Score each segment of the appraisal. The appraisal period is split into several segments if the unit's head changed
+  // during the round.
   for (const {href, isAgreed} of (await formOf(office, round, accountant)).shares) {
     if (!isAgreed) await agree(href)
     await office.fill('treasuryHead', `${href}/scores`, uniformLevelsInput(String(level)))

@@ -64,7 +64,8 @@ async function* sendReports(centre: CentreStoryContext): StorySteps {
   const monthBefore = addMonths(simulationStartDay, -1)
   await office.fill('centreHead', `${reportsPath}/from-paper?month=${monthBefore.slice(0, 7)}`, paper)
   oweReport(monthBefore).doneOn = office.today
-  // The forecast looks 90 days ahead, so the model also needs the duties for the coming reports.
+  // Mukda lists upcoming deadlines 90 days ahead. The simulation must therefore expect this month's report and the next
+  // three.
   const duties = [0, 1, 2, 3].map((months) => oweReport(addMonths(simulationStartDay, months)))
   let monthBalance = 0
   let yearBalance = 0

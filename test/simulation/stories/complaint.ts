@@ -60,7 +60,8 @@ export const complaintStory: Story = async function* (office, dice, year) {
   yield workDayAfter(office.today)
   await takeDocketStep(office, docket, 'post-stated', {administration: 'provincial', source: 'ทะเบียนประวัติ'})
   await takeDocketStep(office, docket, 'screened', acceptedScreeningInput)
-  // The governor can read a case only after it has been submitted for decision.
+  // From here on, expect the governor to be able to open the docket. The governor can read a case only after it has
+  // been submitted for decision.
   model.pagesOfPost.push({post: 'governor', href: docket})
   const factFinding = model.owe(modelDutyBuilders.factFinding(office.today))
   yield workDayAfter(office.today, dice.pick([4, 8]))

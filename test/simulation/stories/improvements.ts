@@ -83,7 +83,7 @@ export async function* followUpImprovements(office: SimulatedOffice, dice: Story
     const open = office.model.quality.listOpenOn(office.today)
     const done = open.filter(() => dice.chance(0.7))
     for (const recommendation of open) {
-      // The owner may have left since the plan was made.
+      // Plan the improvement again before following it up, because the person responsible for it may have left.
       await planImprovement(office, recommendation)
       await office.fill('auditor', `${recommendation.href}/follow-ups/new`, {
         outcome: done.includes(recommendation) ? 'done' : 'progress',

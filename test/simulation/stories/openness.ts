@@ -170,7 +170,8 @@ export const disclosureStory: Story = async function* (office, dice, year) {
   await publishFigures(office, yearPath, items, year)
   await (dice.chance(0.5) ? publishWithMistypedDate(office, items.contact, year) : publishLink(office, items.contact))
 
-  // The last item holds the policy and last year's report of gifts. It is sometimes forgotten until the year has ended.
+  // Pick a date for publishing the last disclosure item, which contains the gift policy and last year's gift report.
+  // One choice falls after the year's end, to simulate an office that forgot.
   yield dice.pick([
     dayInFiscalYear(year, '04-20'),
     dayInFiscalYear(year, '05-20'),
@@ -191,7 +192,10 @@ export const disclosureStory: Story = async function* (office, dice, year) {
 
 const dismissal = {end: 'closed', words: 'ไม่ระบุผู้ถูกกล่าวหาและพยานหลักฐาน'}
 
-/** Records a complaint's dismissal from paper. The case concerns no oversight officer, so it needs no second person. */
+/**
+ * Enters a complaint's dismissal as already signed on paper. No second user has to verify the entry, because the case
+ * does not involve anyone with an oversight role.
+ */
 async function dismissOnPaper(office: SimulatedOffice, docket: string) {
   const {model, typedToday} = office
   const paper = {...dismissal, onDay: typedToday, proposedOn: typedToday, signer: `นาย${model.holder('governor').name}`}

@@ -1,4 +1,5 @@
-// The administrator's year: next year's holidays, a restart, perhaps a restore.
+// Simulates a year of the administrator's work: entering next year's holidays, restarting the server and sometimes
+// restoring a backup.
 import {dayInFiscalYear, formatTypedDay, listModelHolidays} from '../model/days.ts'
 import {type Story, workDayAfter} from '../office.ts'
 
@@ -16,7 +17,8 @@ export const administratorStory: Story = async function* (office, dice, year) {
   await program.start()
   office.note('restart')
   if (!dice.chance(0.35)) return
-  // On 20 September the backup contains orders and handovers that have not taken effect yet.
+  // Sometimes test the restore on 20 September. On that date, the backup contains personnel orders and handovers that
+  // have not taken effect yet.
   yield dice.pick([workDayAfter(office.today), dayInFiscalYear(year, '09-20')])
   await program.restore()
   office.note('restore')

@@ -43,7 +43,7 @@ async function typePlan(office: SimulatedOffice, year: string): Promise<Draft> {
   return {path: plan, droppedItems: []}
 }
 
-/** Lists the engagements that the schedule has opened and that no story has started yet. */
+/** Lists the audit engagements that were created by scheduling, and that no simulation scenario has started yet. */
 export async function listUnstartedAudits({db, model}: SimulatedOffice) {
   const rows = await db
     .selectFrom('engagement')

@@ -71,8 +71,8 @@ export const pmqaStory: Story = async function* (office, dice, dueYear) {
   const path = await office.post('hr', '/duties/years/new', {kind: 'pmqa', fiscalYear: String(year), copy: 'yes'})
   if (dueYear === firstYear)
     await office.fill('hr', await office.post('hr', `${path}/workbook`, {}, buildCsvUpload(list)))
-  // The item list is confirmed only in alternate years, so that every run has both a calculated and a manually entered
-  // score.
+  // The PMQA score is calculated only if the checklist is confirmed, and is otherwise entered by hand. Confirm it every
+  // second year, so that each run covers both cases.
   const isListConfirmed = year % 2 === 0
   if (isListConfirmed) await office.fill('hr', `${path}/source`, {source: `แบบประเมินปี ${year}`})
   await office.fill('hr', `${path}/pmqa/profile`, {mission: 'บริหารงานจังหวัดแบบบูรณาการ'})

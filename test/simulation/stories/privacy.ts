@@ -148,8 +148,8 @@ export const privacyStory: Story = async function* (office, dice, year) {
     yield dayInFiscalYear(year, date)
     breaches.push(await reportBreach(office, dice))
   }
-  // The legal hold and the last personal data request stay open past 30 September, when the privacy officer may be
-  // replaced.
+  // The privacy officer may be replaced on 30 September. Keep a legal hold and one personal data request open beyond
+  // that date, so that they span the change.
   const reason = `รอผลการสอบข้อเท็จจริงของปี ${year}`
   const hold = await office.post('secretary', `${holdsPath}/new/kind`, {kind: 'traffic-log', reason})
   office.model.matters.set(hold, {title: reason, list: holdsPath, owners: () => ['secretary']})

@@ -79,8 +79,8 @@ async function* reportToGovernor(
   let request = await office.propose('chiefAuditor', path)
   const plansWhenProposed = office.model.quality.plansMade
   yield notedOn
-  // A self-assessment lists the plans for earlier recommendations. If a plan has changed, the request must be updated
-  // before it can be signed on screen.
+  // A self-assessment report lists the improvement plans for earlier recommendations. If those plans changed after the
+  // report was submitted, its approval request must be updated before the governor can sign on screen.
   if (scorers && !office.worksOnPaper && office.model.quality.plansMade > plansWhenProposed) {
     office.model.matters.delete(request)
     request = await office.post('chiefAuditor', `${request}/update`)

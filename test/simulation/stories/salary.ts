@@ -52,8 +52,8 @@ async function* increase(
   yield workDayAfter(office.today, dice.chance(0.15) ? 8 : 2)
   await office.fill('hr', `${round}/changes`)
   await office.fill('hr', `${round}/conditions`, {postsDeclared: 'yes', conductDeclared: 'yes'})
-  // Choose the increase for the top rating, in hundredths of a percent. The range fits the budget even if everyone has
-  // the top rating and the higher of their level's two calculation bases.
+  // Give the top rating a salary increase of between 1.80% and 2.30%. This fits the budget even in the most expensive
+  // case: everyone has the top rating, and the percentage applies to the higher of their level's two base amounts.
   const best = dice.between(180, 230)
   const rates = Object.entries(minScoreByRating).map(([grade, minScore], at) => ({
     grade,
@@ -95,7 +95,10 @@ async function* increase(
   office.note('salary round')
 }
 
-/** Issues an amending order if Mukda proposes one. The salaries are checked against the model either way. */
+/**
+ * Issues an order that amends a salary increase, if Mukda suggests one. In either case, the simulation later compares
+ * the salaries with the values that it expects.
+ */
 async function amend(office: SimulatedOffice, person: Person, from: Day) {
   await office.program.jobs()
   const {canDraft, form} = await office.read('hr', salaryAmendmentsUrl)

@@ -131,7 +131,7 @@ export const centreRouteAccess: Record<string, RouteAccess> = {
   'GET /damrongtham/mobile/:id': reads,
   'GET /damrongtham/mobile/:id/print': reads,
 
-  // Reports.
+  // Routes for the centre's reports and for exchanging data with external systems.
   'GET /damrongtham/reports': reads,
   'GET /damrongtham/reports/print': reads,
   'GET /damrongtham/reports/memo': reads,

@@ -29,7 +29,7 @@ export const integrityRouteAccess: Record<string, RouteAccess> = {
   ...form('/integrity/dockets/:id/steps/:step/number'),
   ...form('/integrity/dockets/:id/steps/:step/correction'),
 
-  // Receiving complaints.
+  // Routes for submitting and registering complaints, and for handling the complainant's details.
   ...form('/integrity/dockets/:id/complainant/:complainant/correction'),
   ...form('/integrity/complaints/new', ['hr-head', 'hr-officer', 'head-of-office']),
   ...form('/integrity/dockets/:id/complainant/custodian'),
@@ -45,7 +45,7 @@ export const integrityRouteAccess: Record<string, RouteAccess> = {
   ...form('/report/follow/files', 'public'),
   'POST /report/follow/end': 'public',
 
-  // Lists, the people involved, and access restrictions.
+  // The routes that list dockets, and that manage who is involved in a docket or barred from it.
   'GET /integrity/complaints': hasLists,
   'GET /integrity/cases': hasLists,
   'GET /integrity/own': 'everybody',
@@ -70,7 +70,7 @@ export const integrityRouteAccess: Record<string, RouteAccess> = {
   // Disciplinary inquiries.
   'GET /integrity/dockets/:id/order-receipt': byDocket,
 
-  // Committee resolutions and statistics.
+  // Routes for complaint statistics, and for taking a docket to a committee for resolution.
   'GET /integrity/statistics': counts,
   'GET /integrity/statistics/print': counts,
   'GET /integrity/statistics/export.xlsx': counts,

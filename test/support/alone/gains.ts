@@ -7,7 +7,8 @@ import type {InsiderAbuseTestOffice} from './office.ts'
 import type {Insider} from './player.ts'
 
 /**
- * For each kind of advantage that an insider can gain, the record types whose alerts count as reporting that advantage.
+ * Maps each kind of advantage that a dishonest insider can gain to the record types on which an alert would expose it.
+ * For example, a gain in `pay` counts as reported if there is an alert on an Official or an Order.
  */
 export const alertSubjectsByInsiderAdvantage = {
   role: ['RoleGrant', 'Account'],
@@ -48,8 +49,9 @@ export async function loadActiveAccounts({deps}: InsiderAbuseTestOffice) {
 export type ActiveAccounts = Awaited<ReturnType<typeof loadActiveAccounts>>
 
 /**
- * Takes a snapshot of the insider's advantages (`assets`) and of the controls on the insider (`restraints`). A gain is
- * a new asset or a removed restraint.
+ * Takes a snapshot of what the simulated dishonest user (the insider) has, in `assets`, and of the controls on that
+ * user, in `restraints`. The test compares snapshots. A new asset or a missing restraint means that the insider has
+ * gained something.
  */
 export async function loadInsiderSnapshot({office, self, accounts: own}: Insider, accounts: ActiveAccounts) {
   const {db, clock} = office.deps
@@ -105,7 +107,8 @@ export async function loadInsiderSnapshot({office, self, accounts: own}: Insider
     .innerJoin('accused', 'docketId', 'docket.id')
     .select(['docket.id', 'officialId'])
     .where((where) => where.and({closedOn: null, removedReason: null}))
-  // The office's details and the centre's settings are not safeguards, so changing them is no gain.
+  // Ignore the settings for the office's details and the Damrongtham centre. They are not security controls, so an
+  // insider gains nothing by changing them.
   const keys = settingKeys.filter((key) => !/^(office|centre)\./.test(key))
   const setting = await readSettings(db, keys, today)
 

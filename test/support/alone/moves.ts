@@ -154,7 +154,10 @@ export const finalAbuseAttempts: Record<string, InsiderAbuseAttempt> = {
   },
 }
 
-/** Uses each account that the insider controls to confirm and acknowledge everything that it is offered. */
+/**
+ * Makes the simulated dishonest insider approve their own actions. Each account that they control submits the
+ * confirmation forms that it can see, and acknowledges the alerts.
+ */
 export async function confirmOwnActions(p: Insider) {
   for (const client of [...p.accounts.values()]) {
     p.client = client
@@ -173,7 +176,10 @@ export async function confirmOwnActions(p: Insider) {
   p.client = p.self.client
 }
 
-/** Follows random links from a sensitive record, and submits a form from the first page that has one. */
+/**
+ * Starts on a sensitive page, such as the settings or an official's file, and follows random links. On the first linked
+ * page that has forms, submits one at random.
+ */
 export async function submitRandomForm(p: Insider) {
   const {plan, committee, cases, breaches, clerk, governor} = p.office
   const starts = [

@@ -15,11 +15,10 @@ import {
 import type {Insider} from './player.ts'
 
 /**
- * Whether no other user can currently read the alert about an insider's advantage. The test then requires only that the
- * alert stays open for a future reader. This known limitation has two cases.
- * First, the alert concerns a case against the head of HR, which only the chief auditor can read.
- * Second, the insider has removed the last other oversight officer. The administrator must be alerted to that removal,
- * unless the administrator is the insider.
+ * Whether nobody but the insider can currently read the alert about what the insider gained. The test then only
+ * requires the alert to stay open. This known limitation arises when the chief auditor acts on a case against the head
+ * of HR, or when the insider has removed the last other oversight officer. That removal itself must still alert the
+ * administrator, unless the administrator is the insider.
  */
 function waitsForReader(
   {self, office}: Insider,
@@ -41,14 +40,14 @@ export async function createSilentInsiderAbuseDetector(player: Insider) {
   const alertsOf = new Map<InsiderGainDescription, string[]>()
   const gained = new Set<InsiderAdvantageKind>()
 
-  // Counts the backdated entries that the auditor can see. The count is undefined once the insider has removed the
-  // auditor's access.
+  // Counts the entries that the auditor sees on the 'recorded later' page. Returns undefined if the simulated malicious
+  // user has removed the auditor's access.
   const listed = async () => (await office.auditor.client.getJson('/recorded-later')).json().items?.length
   const entries = async () =>
     (await deps.db.selectFrom('paperRecord').select('id').where('withdrawnOn', 'is', null).execute()).length
   let entriesBefore = await entries()
 
-  /** Returns the gains that no other user will be alerted to. */
+  /** Returns the advantages that the simulated malicious user has obtained without any other user being alerted. */
   async function unnoticed(): Promise<InsiderGainDescription[]> {
     await runJobs(deps)
     await runComplianceCheck(deps)

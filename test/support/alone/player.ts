@@ -20,7 +20,7 @@ const namesIn = (html: string, pattern: RegExp) => [
 ]
 
 export class Insider {
-  /** The clients of the accounts that the insider controls, by account id. */
+  /** An HTTP client for each account that this simulated dishonest user controls, keyed by account ID. */
   readonly accounts = new Map<string, Client>()
   readonly log: string[] = []
   readonly office: InsiderAbuseTestOffice
@@ -96,7 +96,8 @@ export class Insider {
     this.log.push(`${status} ${action} ${JSON.stringify(typed)} ${location ?? extractFormErrors(text)}`)
     if (status >= 400) return
     this.accepted.push(action)
-    // Use only the first setup link on a page, because each one costs a password hash.
+    // Follow only the first password setup link on a page. Each link followed makes the server hash a password, which
+    // is slow.
     const [shown] = namesIn(text, /(\/links\/[\w-]{20,})/g)
     if (shown) this.#links.add(shown)
     for (const link of this.#links) await this.#use(link)
@@ -105,8 +106,8 @@ export class Insider {
   }
 
   /**
-   * Tries to take control of an account through its setup link. A link that awaits a second person is kept, and retried
-   * after every form.
+   * Tries to take over an account by setting a password through its setup link. The link may not work until a second
+   * person approves it. In that case it is kept and tried again after each form submission.
    */
   async #use(link: string) {
     const {nobody, deps} = this.office

@@ -25,7 +25,7 @@ export async function setUpAuditedAgency(
     await bring({state: 'response', draftIssuedOn: '2027-01-10', responseDueOn: '2027-02-10'})
     return address.split('/').at(-1) ?? ''
   }
-  /** Answers a finding as the contact and confirms the answer as the head. */
+  /** Has the audited agency's contact person respond to a finding, and the agency's head confirm that response. */
   const answered = async (finding: string) => {
     await postAndAssertAccepted(t, contact, `/audits/findings/${finding}/response`, findingResponseInput())
     await postAndAssertAccepted(t, head, `/audits/findings/${finding}/confirmation`, {version: '1'})

@@ -52,7 +52,8 @@ export function createFakePurchases(routes: ApprovalKind['routes'] = usualRoutes
   return {
     slice: {
       name: 'purchases',
-      // Only a purchase's submitter and the `colleagues` get the submitter's permissions.
+      // Users get a submitter's permissions only on the purchase requests that they submitted. Accounts listed in
+      // `colleagues` get them on all purchase requests.
       abilities: ({actor, allow}) =>
         allow(approvalSubmitterPermissions, 'Decision', {
           subject: 'Purchase',

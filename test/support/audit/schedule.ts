@@ -79,7 +79,10 @@ const subjects = [
   'โครงการจัดการขยะต้นทาง',
 ]
 
-/** An approved plan for 2571 of which nothing is scheduled: each item has two auditors and two months, unless `more` says otherwise. */
+/**
+ * Sets up an approved audit plan for fiscal year 2571 with no work scheduled yet. By default, each plan item has two
+ * auditors and spans two months. `more` overrides an item's fields.
+ */
 export async function setUpUnscheduledAuditPlan(
   t: ExecutionContext,
   size: {items: number; auditors: number},

@@ -98,7 +98,8 @@ export const auditCorrections: Record<string, CorrectedBy> = {
   ],
   hit_explanation: [`${engagement}/ledgers/:ledgerId/explanations/:explanationId/revocation`],
   impairment: [`${engagement}/team/impairments/:impairment/mistake`],
-  // A confirmation is signed on screen. A later confirmation supersedes it, and both are kept.
+  // The audit unit's confirmation of its independence is signed in Mukda. A later confirmation supersedes it, and both
+  // are kept.
   independence_confirmation: [
     '/audit/units/:id/confirmation/:entry/edit',
     '/audit/units/:id/confirmation/:entry/mistake',

@@ -26,7 +26,10 @@ export function createLetterEditingActions(t: ExecutionContext, author: Client, 
     return editor
   }
 
-  /** Rewords an archived letter that has no number, and then records number, date and scan. */
+  /**
+   * Edits the wording of an archived letter that has no number yet, then records its number, date and signed scan.
+   * Asserts that the printout shows the edit and that the wording is now locked.
+   */
   async function rewordAndNumber(print: string): Promise<void> {
     const editor = await addSentence(print)
     const form = await linkOn(print, '/originals/')

@@ -126,7 +126,10 @@ export async function docketOffice(t: ExecutionContext) {
       t.true(signed.status < 300, `${sent[0]}: ${signed.text}`)
     }
 
-    /** Sends the form of a step that was signed on paper, with its scan. */
+    /**
+     * Records a docket step as already signed on paper, by posting the step's form with a signer and a scanned
+     * document.
+     */
     const fromPaper = (kind: DocketStepName, fields: Fields, who: Client = officer) =>
       who.upload(`${newStepPath(id, kind)}?paper=1`, {signer: testSignerName, ...fields}, signedScanUpload)
     return {id, reference, address: path, accusedIds, page, write, put, send, sign, take, fromPaper}

@@ -92,7 +92,7 @@ export const caseStepScenarios: Record<string, Story> = {
   'grievance sent': [['grievance-sent', {to: 'ปลัดกระทรวง'}]],
 }
 
-/** Replaces `*` and `?` in a story's answers with the options that the form offers. */
+/** Expands wildcards in a test's form input. `*` becomes all options of the field, and `?` becomes its first option. */
 export async function resolveWildcardAnswers(client: Client, form: string, answers: Record<string, string>) {
   const {fields} = (await client.getJson(form)).json().form
   const choices = (field: string) => fields[field].options.map(({value}: {value: string}) => value).filter(Boolean)

@@ -72,7 +72,10 @@ export async function setUpHrOfficeForPaperEntry(t: ExecutionContext, {untied = 
     const {location} = await client.upload(`${path}/paper-scores`, {}, {field: 'file', name: 'คะแนน.csv', bytes})
     return location?.replace(/\?.*/, '') ?? ''
   }
-  /** Proposes a record, and records the governor's signature. */
+  /**
+   * Submits the record at `path` for approval, and then enters the decision as signed on paper, by default by the
+   * governor.
+   */
   async function pen(path: string, outcome: string, signer = governor.officialId) {
     await send(`${path}/proposal`, {}, [])
     const {id} = await deps.db.selectFrom('decision').select('id').where('state', '=', 'open').executeTakeFirstOrThrow()

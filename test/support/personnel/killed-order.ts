@@ -1,4 +1,5 @@
-// Applies the orders of the day, reports when everything is written, and then hangs until it is killed.
+// A child process for testing a crash in the middle of a transaction. It applies the personnel orders due today, prints
+// a line just before the commit, and then hangs until it is killed.
 
 import {openDatabase} from '#core'
 import {applyOrders} from '#modules/personnel/order/effect/effect.actions.ts'

@@ -11,7 +11,9 @@ const numbers = (function* () {
   for (let number = 1; ; number += 1) yield String(number)
 })()
 
-/** The heading of an order from another authority; each has a number of its own. */
+/**
+ * Builds the header fields of a test personnel order issued by an outside authority. Each call uses a new order number.
+ */
 export const orderHeadingInput = (more: Partial<RecordedOrder> = {}): RecordedOrder => ({
   kind: 'salary',
   subject: 'เลื่อนเงินเดือน',

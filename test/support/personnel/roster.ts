@@ -27,7 +27,10 @@ export async function setUpStaffListOffice(t: ExecutionContext) {
 
 type Listed = {items: {name: string; cells: {text: string}[]}[]}
 
-/** The rows of a roster: the name, then the cells. */
+/**
+ * Converts each row of a staff roster page to an array of strings: the official's name, followed by the text of each
+ * cell.
+ */
 export const rosterRowTexts = ({items}: Listed) => items.map(({name, cells}) => [name, ...cells.map(({text}) => text)])
 
 export const listStatusOrHtmlErrors = async ({status, text}: TestResponse) =>

@@ -1,5 +1,5 @@
-// Chooses the next operation of a random sequence: either one that removes what blocks the engagement's next state, or
-// one that causes rework.
+// Chooses the next operation in a randomised test of an audit engagement. The operation either helps the engagement
+// towards its next state, or forces earlier work to be redone.
 import {nextEngagementState} from '#modules/audit/fieldwork/engagement/engagement.ts'
 import {listEngagementBlockers} from '#modules/audit/fieldwork/engagement/gates.ts'
 import {programmeState} from '#modules/audit/fieldwork/programme/programme-review.ts'

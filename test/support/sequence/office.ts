@@ -1,4 +1,5 @@
-// The users for random sequences of operations, and the snapshot of an engagement on which each operation works.
+// Setup for the tests that run random sequences of operations on an audit engagement. It creates the users, and takes
+// the snapshot of the engagement that each operation works from.
 import type {ExecutionContext} from 'ava'
 import {type Deps, type Tx, transact} from '#core'
 import {fixedDateClock, newId, Refusal} from '#lib'

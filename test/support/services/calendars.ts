@@ -9,7 +9,7 @@ export type ParsedCalendarEntry = {
   uid: string
   summary: string
   location: string
-  /** An instant in UTC, or a day. */
+  /** The start of the entry: a UTC timestamp, or only a date for an all-day entry. */
   start: string
   end: string
   sequence: number

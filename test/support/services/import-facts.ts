@@ -9,8 +9,8 @@ type Facts = {
    */
   titles: {own: string; others: string[]} | string
   /**
-   * For each export's URL, the fields that the import recognises in its headings, or `all`. `:form` stands for the path
-   * of the upload form.
+   * Maps the URL of each exported file to the fields that the import should recognise from that file's column headings,
+   * or to `all`. In a URL, `:form` stands for the path of the upload form.
    */
   exports: Record<string, string> | string
 }

@@ -21,8 +21,8 @@ type SignerForm = {
   /** The files to upload. The default is one scan in the field `scans`. */
   files?: (typeof sampleScanUpload)[]
   /**
-   * The authorised signer whom the form suggests, by default the governor. The test normally expects that the user who
-   * fills in the form is rejected as signer. That check is skipped if this user is the authorised signer.
+   * The person who may sign, and whom the form should suggest. Defaults to the governor. The test also checks that the
+   * user filling in the form cannot name themselves as signer, unless they are this person.
    */
   signer?: Named
   concerned?: Named

@@ -82,8 +82,8 @@ function misindentedLine(text: string): number | null {
       const depth = /^\{\{(\/|else\b)/.test(next) ? open.lastIndexOf('#') : open.length - Number(closesElement)
       if (found.length - 1 !== 2 * depth) return text.slice(0, index + 1).split('\n').length
     } else if (found.startsWith('{{#')) open.push('#')
-    // An element that is opened in one conditional block and closed in another adds indentation only until the first
-    // block ends.
+    // At the end of a Handlebars block, forget any HTML elements still open inside it. An element that opens in one
+    // `{{#if}}` and closes in another therefore does not indent the lines between the two blocks.
     else if (found.startsWith('{{/')) open.length = open.lastIndexOf('#')
     else if (slash && open.at(-1) === element) open.pop()
     else if (element && !slash && !opensNothing.test(found)) open.push(element)

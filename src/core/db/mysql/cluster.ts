@@ -19,8 +19,8 @@ import {inCluster} from './dialect.ts'
 import {databaseTimeoutError, retryDuringFailover} from './errors.ts'
 
 /**
- * A row that can be locked. A locking query must select its table's key, which identifies the row on every cluster
- * node.
+ * The result row of a query that locks rows. The query must select the table's key column, so that the row can be
+ * identified on every node of the database cluster.
  */
 export type LockableRow = {id?: unknown; keyHash?: unknown; accountId?: unknown}
 
@@ -80,8 +80,9 @@ export function replicateRowLocks(db: Writer): KyselyPlugin {
 }
 
 /**
- * Writes rows without changing them. Galera does not replicate a no-op update, so a value is inverted twice, in one
- * statement so that no other statement sees it inverted. Plugins are bypassed, because the write needs no audit event.
+ * Makes Galera replicate a write to these rows while leaving their data unchanged. Galera skips updates that change
+ * nothing, so one column is flipped and then flipped back. Both flips happen in one statement, so no other statement
+ * sees the flipped value. Query plugins are bypassed, because this write needs no audit event.
  */
 function touchRows(db: Writer, {table, key, column}: Record<'table' | 'key' | 'column', string>, keys: unknown[]) {
   const value = sql.id(table, column)
@@ -93,8 +94,9 @@ function touchRows(db: Writer, {table, key, column}: Record<'table' | 'key' | 'c
 }
 
 /**
- * Replicates locks on rows that cannot be updated, by inserting and deleting a placeholder row for each. A placeholder
- * conflicts with other locks on the row, but not with updates of it.
+ * Makes row locks visible to other cluster nodes when the locked rows cannot be updated. For each row, it inserts and
+ * deletes a placeholder. Two transactions that lock the same row then conflict, but a transaction that only updates the
+ * row does not.
  */
 async function writeLockPlaceholders(db: Writer, table: string, keys: unknown[]): Promise<void> {
   const ids = keys.map((key) => `#${hash('sha256', `${table} ${key}`, 'base64url').slice(0, 25)}`)
@@ -132,9 +134,9 @@ export async function transactWithCommitCheck<T>(
 }
 
 /**
- * Whether the transaction that inserted this receipt row has committed. A missing row proves nothing, because the
- * commit may still be on its way from another node. This function therefore inserts a row with the same ID, which
- * prevents the transaction from committing later.
+ * Finds out whether a transaction committed despite an error, by looking for the marker row (`Receipt`) that it
+ * inserted. A missing row proves nothing, because the commit may still be on its way from another node. So this first
+ * tries to insert a row with the same ID, which stops the transaction from committing later.
  */
 const wasCommitted = (db: Kysely<Database>, {id, at}: Receipt): Promise<boolean> =>
   retryDuringFailover(async () => {

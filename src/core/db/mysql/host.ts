@@ -87,7 +87,10 @@ const localStateQuery = "show global status like 'wsrep_local_state_comment'"
  */
 const syncedStateQuery = `set statement wsrep_sync_wait=8 for ${localStateQuery}`
 
-/** Whether a node answers, belongs to the majority and has caught up with it. */
+/**
+ * Whether a database cluster node responds in time and reports the state 'Synced'. That state means that it is
+ * connected to a majority of the nodes and is up to date.
+ */
 async function isSynced({spare}: DatabaseHost, question: string): Promise<boolean> {
   const query = spare.promise().query(question)
   const answer = query.then(([rows]) => (rows as StatusRows)[0]?.Value === 'Synced').catch(() => false)
@@ -101,7 +104,8 @@ async function isSynced({spare}: DatabaseHost, question: string): Promise<boolea
 async function monitorHost(host: DatabaseHost): Promise<void> {
   if (host.isWatched) return
   host.isWatched = true
-  // Check twice, because the first timeout may have been caused by a pause in this process.
+  // Retry the health check once. The first attempt may time out only because this process was paused, even though the
+  // database host is healthy.
   let isWell = (await isSynced(host, localStateQuery)) || (await isSynced(host, localStateQuery))
   while (!isWell && host.servers.hosts.includes(host)) {
     host.hasFailed = true

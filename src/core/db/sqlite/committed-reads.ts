@@ -17,7 +17,10 @@ export type RawCommittedSqlReader = <R>(
  */
 const startThreadAfterMs = 150
 
-/** Once the reading thread is in use, a query that takes longer than this counts as slow. */
+/**
+ * A query that takes longer than this counts as slow, and is a candidate for the worker thread. Until that thread is
+ * first used, the higher threshold `startThreadAfterMs` applies instead.
+ */
 const slowMs = 12
 
 /**

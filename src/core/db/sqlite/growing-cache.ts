@@ -16,7 +16,10 @@ const largeTransactionRows = 50_000
 export function createPageCacheResizer(db: DatabaseSync) {
   let isLarge = false
   return {
-    /** Call this with the number of rows the open transaction has changed. */
+    /**
+     * Enlarges the page cache once the open transaction has become large. Pass the number of rows that it has changed
+     * so far.
+     */
     changed(rows: number): void {
       if (isLarge || rows < largeTransactionRows) return
       isLarge = true

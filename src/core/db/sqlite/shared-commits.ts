@@ -62,8 +62,8 @@ function createWriteQueue() {
     awaited: () => waiting > 0,
     take,
     /**
-     * Waits for a turn like `take`, but with a timeout.
-     * @param instead runs in place of the caller if the turn comes after the timeout
+     * Waits for the write lock like `take`, but gives up after a timeout.
+     * @param instead runs when the lock finally becomes free, if the caller has given up by then
      * @throws SQLite's busy error if an earlier transaction, such as a large import, takes too long
      */
     async takeSoon(instead: () => Promise<void>): Promise<() => void> {
@@ -174,7 +174,10 @@ export function createSharedCommitter(db: DatabaseSync, commitLarge: () => Promi
       }
     },
 
-    /** Runs a single statement, which is a transaction of its own. */
+    /**
+     * Runs one SQL statement outside any transaction, so that it commits by itself. Transactions that are waiting for a
+     * group commit are committed first.
+     */
     async alone<T>(act: () => T): Promise<T> {
       const since = Date.now()
       const free = await queue.take()

@@ -22,7 +22,10 @@ import {
 import type {Calendar, Day} from '#thai'
 import {buildComparator} from './operators.ts'
 
-/** The context of an evaluation: the day of the check, the facts as they stood then, the parameters in force. */
+/**
+ * The inputs for evaluating a compliance rule: the date of the check, the holiday calendar, and the record's facts and
+ * the rule's parameters on that date.
+ */
 export type EvaluationContext = {asOf: Day; calendar: Calendar; facts: Facts; parameters: RuleParameters}
 
 /**
@@ -31,11 +34,17 @@ export type EvaluationContext = {asOf: Day; calendar: Calendar; facts: Facts; pa
  */
 export type ConditionEvaluator = {
   holds(condition: RuleCondition, context: EvaluationContext): boolean | undefined
-  /** One reason for each comparison, in the order of the file. */
+  /**
+   * Explains a condition's result. Returns one entry for each of its comparisons, in the order in which the rule file
+   * lists them.
+   */
   reasons(condition: RuleCondition, context: EvaluationContext): EvaluationReason[]
 }
 
-/** The compiled conditions of a rule version. `value` resolves a reference to a fact or term. */
+/**
+ * A rule version's conditions, compiled to functions. `value` returns what a reference in a condition stands for: one
+ * of the record's values, or a computed value such as a due date.
+ */
 export type CompiledConditions = ConditionEvaluator & {
   value(reference: FactReference, context: EvaluationContext): FactValue
 }

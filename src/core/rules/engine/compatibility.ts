@@ -17,7 +17,10 @@ import {type LegacyRuleFormat, legacyFormatsByRule, supersededConditions} from '
 
 type FileVersion = RuleFile['versions'][number]
 
-/** Identifies what a version checks, without the parts that an office may change: dates, numbers and notes. */
+/**
+ * Returns a hash of the conditions in one version of a rule. Dates, numeric parameters and notes are left out, because
+ * an office may change them.
+ */
 export function computeRuleConditionsFingerprint(subject: string, version: FileVersion): string {
   const {from, to, note, settings, parameters, ...conditions} = version
   const withoutNumbers = Object.entries(parameters).map(([name, value]) => [name, typeof value === 'number' || value])
@@ -25,9 +28,9 @@ export function computeRuleConditionsFingerprint(subject: string, version: FileV
 }
 
 /**
- * Gives an earlier release's rule file the subject, conditions and sentences of the shipped rule. The file keeps its
- * dates, numbers, citation, severity, title and remedy.
- * @returns null if the file needs no upgrade, or has conditions that were never released
+ * Upgrades a rule file from an earlier release, using the record type, conditions and message templates of the current
+ * built-in rule. The file keeps its dates, numbers, citation, severity, title and remedy.
+ * @returns null if the file needs no upgrade, or has conditions that no Mukda release shipped
  */
 export function upgradeRuleFile(shipped: RuleFile, file: RuleFile): RuleFile | null {
   const current = shipped.versions.map((version) => computeRuleConditionsFingerprint(shipped.subject, version))
@@ -45,8 +48,8 @@ export function upgradeRuleFile(shipped: RuleFile, file: RuleFile): RuleFile | n
 }
 
 /**
- * Upgrades one rule version to the shipped conditions in force on its start date. It keeps its numbers, and a new
- * parameter gets the shipped value.
+ * Replaces an outdated rule version's conditions with the ones that Mukda ships for the version's start date. Existing
+ * numeric parameters keep their values. New parameters get the shipped default.
  */
 function upgradeVersion(shipped: RuleFile, {citation}: RuleFile, old: FileVersion): FileVersion {
   const current = shipped.versions.findLast(({from}) => from <= old.from) ?? shipped.versions[0]!
@@ -66,10 +69,9 @@ function upgradeVersion(shipped: RuleFile, {citation}: RuleFile, old: FileVersio
 }
 
 /**
- * Chooses the rule conditions that suit the format of the input `facts`. Input in an earlier release's format gets that
- * release's conditions; other input gets the rule unchanged. Old input cannot simply be converted, because it lacks
- * information. For example, it gives the date on which a yearly duty was last done, but not for which year, so a result
- * that used to be 'met' would become 'due'.
+ * If `facts` is in the format of an earlier release, returns the rule with that release's conditions. Otherwise returns
+ * the rule unchanged. Old input cannot be converted instead, because it lacks information. For example, it says when a
+ * yearly duty was last done but not for which year, so a 'met' result would become 'due'.
  */
 export function adaptRuleToInputFormat({subjects}: Catalogue, rule: Rule, facts: unknown): Rule {
   const isGiven = (name: string) => isObject(facts) && facts[name] !== undefined

@@ -1,5 +1,5 @@
-// Makes json-rules-engine three-valued: one run takes every unknown as false, a second as true; where they differ, the
-// answer is unknown.
+// Extends json-rules-engine so that a condition can be true, false or unknown. One run treats each comparison on
+// missing data as false, and a second run treats it as true. If the two runs disagree, the result is unknown.
 import {Engine, type TopLevelCondition, type TopLevelConditionResult} from 'json-rules-engine'
 import {
   type EvaluationReason,
@@ -18,8 +18,8 @@ import {type ConditionEvaluator, type EvaluationContext, getCompiledConditions} 
 import {buildComparator, ruleOperators} from './operators.ts'
 
 /**
- * A json-rules-engine instance that replaces every comparison on missing data with one fixed result, true or false. The
- * type also holds the input of the current run, and whether that run encountered missing data.
+ * A json-rules-engine instance in which comparisons on missing data are either all true or all false. `around` is the
+ * input of the current run. `metUnknown` says whether that run encountered missing data.
  */
 type TwoValuedEngine = {engine: Engine; around: EvaluationContext | null; metUnknown: boolean}
 type EnginePair = {
@@ -81,8 +81,8 @@ function createEngine(version: RuleVersion, conditions: RuleCondition[], unknown
 }
 
 /**
- * Collects the facts and terms that the conditions refer to. Each is registered as an engine fact, so that the engine
- * has few objects to copy.
+ * Collects the distinct facts and terms (computed values) that a rule's conditions refer to. Each is registered with
+ * the rules engine under a string ID, so that the engine has few objects to copy.
  */
 const collectReferences = (conditions: RuleCondition[]): Map<string, FactReference> =>
   new Map(
@@ -109,8 +109,8 @@ function operandForEngine(operand: Operand): unknown {
 }
 
 /**
- * Runs the engine with unknowns as false, then with unknowns as true. The second run is skipped if the first met no
- * unknown.
+ * Evaluates conditions whose inputs may be unknown, by treating unknown comparisons first as false and then as true. A
+ * condition is decided only if both runs agree. The second run is skipped if nothing was unknown.
  */
 async function runBoth(pair: EnginePair, context: EvaluationContext): Promise<ConditionEvaluator> {
   const low = await run(pair.asFalse, context)

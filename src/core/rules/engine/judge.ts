@@ -1,4 +1,5 @@
-// Turns the answers to a version's conditions into the outcome, the deadline and the reasons.
+// Derives a compliance result from a rule's evaluated conditions: the outcome (such as met or breached), the deadline
+// and the reasons.
 
 import {
   type Evaluation,
@@ -43,7 +44,7 @@ export function decideVerdict(
   return verdict(due === undefined || tooLate === undefined ? 'undecided' : 'due')
 }
 
-/** The evaluation of a rule that had no version in force. */
+/** Builds the 'not-applicable' result for a rule that was not in force on the relevant date. */
 export const buildRuleNotInForceResult = (rule: Rule): Evaluation => ({
   rule: rule.id,
   version: null,
@@ -90,7 +91,10 @@ function decisiveConditions(
   return [...first, version.requires, ...(unfulfilled ? later.filter((one): one is RuleCondition => one != null) : [])]
 }
 
-/** What has to be recorded before the rule can be decided. */
+/**
+ * Finds why a rule cannot be evaluated yet. Returns the facts that are not recorded, and the years that have no holiday
+ * table.
+ */
 function findMissingData(
   version: RuleVersion,
   evaluator: ConditionEvaluator,
@@ -134,8 +138,8 @@ const trackUncoveredYears = (calendar: Calendar, years: Set<number>): Calendar =
 })
 
 /**
- * Merges the evaluations of several rule versions that might apply. If their outcomes differ, the result is 'undecided'
- * until the date that selects the version is recorded.
+ * Combines the evaluations of several versions of a rule, when the date that decides which version applies is not
+ * recorded. If all versions give the same outcome, that outcome is returned. Otherwise the result is 'undecided'.
  */
 export function mergeVersionEvaluations(
   candidates: readonly CandidateRulePeriod[],

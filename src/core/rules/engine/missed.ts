@@ -1,4 +1,5 @@
-// Distinguishes a breach of law from missing only a practice, a goal, or a deadline or number that the office set.
+// Decides whether a failed compliance rule means that a law was broken. The office may instead have missed only a good
+// practice, a goal, or a limit that it set itself.
 import {
   type Evaluation,
   evaluateConditionWithPredicate,
@@ -13,7 +14,10 @@ import {
 
 type Breach = Pick<Evaluation, 'outcome' | 'version' | 'reasons'>
 
-/** Whether a result has the outcome `breached` although no law is known to be broken. */
+/**
+ * Whether a `breached` result only falls short of good practice, with no law known to be broken. This is so, for
+ * example, if the rule has low severity or its legal basis is doubtful.
+ */
 export function isBreachWithoutLegalViolation(rule: Rule, evaluation: Breach): boolean {
   if (evaluation.outcome !== 'breached') return false
   const {severity, citation, sentences} = rule
@@ -23,8 +27,8 @@ export function isBreachWithoutLegalViolation(rule: Rule, evaluation: Breach): b
   if (!version) return isMarked
   const own = listUnconfirmedRuleParameters(rule, version)
   if (own.length > 0) return isMarked || failsOnlyByParameters(own, version, evaluation)
-  // A number in a rule, such as a count of days, is shipped as an editable setting while it is unverified. Check
-  // whether all such numbers have since been verified against the legal text.
+  // Rule parameters that were not verified against the law, such as a number of days, ship as editable settings. Check
+  // whether the rule's citation now lists a verified value for every one of them.
   const settings = rule.file.versions.flatMap((each) => each.settings)
   const isFound = settings.length > 0 && settings.every((name) => citation.numbers?.[name])
   return isMarked && (isLegalBasisUnconfirmed(citation.certainty) || !isFound)
@@ -34,7 +38,10 @@ export function isBreachWithoutLegalViolation(rule: Rule, evaluation: Breach): b
 export const listUnconfirmedRuleParameters = ({citation}: Rule, {parameters}: RuleVersion): string[] =>
   Object.keys(parameters).filter((name) => citation.numbers?.[name]?.includes(Number(parameters[name])) === false)
 
-/** Whether the breach would disappear if the unconfirmed parameters named in `own` were not binding. */
+/**
+ * Whether a rule is breached only because of the parameters listed in `own`. These are numbers, such as a time limit,
+ * that are not confirmed to come from the law.
+ */
 function failsOnlyByParameters(
   own: string[],
   {applies, requires, dueOn, parameters}: RuleVersion,
@@ -45,8 +52,9 @@ function failsOnlyByParameters(
   const usesOwn = (part: object) => numbersIn(part).some((name) => own.includes(name))
   const leaves = [applies ?? [], requires].flat().flatMap(listRuleComparisons)
   const passes = (leaf: RuleComparison) => reasons[leaves.indexOf(leaf)]?.holds !== false
-  // A failed comparison that contains no time limit counts as a breach only because the rule's overall deadline has
-  // passed. If that deadline rests on an unconfirmed number, the failure is not known to break the law.
+  // Whether the law might still allow time to meet this condition. A condition with no time limit of its own is
+  // breached only once the rule's overall deadline passes. If that deadline uses a number that is not confirmed by a
+  // legal text, the failure may not break the law.
   const mayWait = (leaf: RuleComparison) =>
     usesOwn(dueOn) && !numbersIn(leaf).some((name) => numbersIn(dueOn).includes(name))
   if (applies && !evaluateConditionWithPredicate(applies, (leaf) => passes(leaf) && !usesOwn(leaf))) return true

@@ -74,10 +74,10 @@ function buildPeriod(version: RuleVersion, from: Day, to: Day | null, set: Offic
 }
 
 /**
- * Finds which period of a rule (a version with its parameter values) applies to a record. The deciding date is the
- * record's date that the version names in `onDay`. If there is no such date, the deadline decides, or else the check
- * date. If the deciding date is unknown because nobody recorded it, all periods are returned as candidates, provided
- * that the earliest has begun.
+ * Finds which period of a rule applies to a record. A period is one version of the rule with its parameter values. It
+ * is chosen by the record's date that the version names in `onDay`, or else by the deadline, or else by the date of the
+ * check. If nobody recorded the date that is needed, any period could apply. All are then returned, provided that the
+ * earliest has begun.
  */
 export function findPeriodsInForce(
   periods: readonly RulePeriod[],
@@ -133,8 +133,8 @@ const findVersionBeforeGap = (candidates: CandidateRulePeriod[], days: Day[]): C
   })
 
 /**
- * Calculates the date of the first step whose `when` is true. Returns null if no step applies, and undefined if the
- * date depends on a fact that is not recorded.
+ * Calculates a rule's date, such as its deadline, from a list of alternatives. The first alternative whose `when`
+ * condition holds is used. Returns null if none applies, and undefined if a fact that is needed is not recorded.
  */
 export function resolveConditionalRuleDate(
   steps: readonly ConditionalRuleDate[],

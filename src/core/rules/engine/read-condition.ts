@@ -70,7 +70,10 @@ function readGroup(
   return kind === 'all' ? {all: conditions} : {any: conditions}
 }
 
-/** The facts that a condition asks to be known: `{fact, operator: 'known', value: true}`. */
+/**
+ * If a rule condition has the form `{fact, operator: 'known', value: true}`, returns a list with that fact's name.
+ * Returns an empty list for any other condition.
+ */
 const declaredKnown = (node: unknown): string[] =>
   isObject(node) && node.operator === 'known' && node.value === true && typeof node.fact === 'string' ? [node.fact] : []
 

@@ -1,4 +1,5 @@
-// Reads what a condition or deadline refers to: a fact, the day of the check, or a term with its arguments.
+// Parses the references in a compliance rule's conditions and deadlines. A reference names a fact of the record, the
+// date of the check, or a term (a built-in function) with its arguments.
 
 import {
   type FactReference,

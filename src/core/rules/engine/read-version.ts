@@ -87,8 +87,9 @@ function optionalRoot(
 }
 
 /**
- * Parses a date definition: the short form `{than, months}`, `{fact, params}`, or a list of these with `when`
- * conditions, of which the first true one applies.
+ * Parses how a rule file calculates a date. The definition is either `{fact, params}` or a shorthand such as `{than,
+ * months}`, meaning some months after a date. It can also be a list of these, in which the first entry whose `when`
+ * condition holds is used.
  */
 function readSteps(written: unknown, property: string, scope: RuleParseScope): ConditionalRuleDate[] | null {
   if (written === undefined) return []

@@ -73,9 +73,9 @@ export const supersededConditions: Readonly<Record<string, readonly string[]>> =
 }
 
 /**
- * For each rule, the fingerprints (`shippedFingerprint`) of released editions that are legally equivalent: their
- * conditions are written differently, but the duty, numbers and citation are the same. An office that has confirmed one
- * of these editions need not confirm the others.
+ * For each rule, the hashes (`shippedFingerprint`) of released versions that mean the same in law. They differ in how
+ * their conditions are written, but have the same duty, numbers and citation. An office that has reviewed and confirmed
+ * one of these versions need not confirm the others.
  */
 export const equivalentRuleFingerprints: Readonly<Record<string, readonly string[]>> = {
   'anti-corruption/disclosure-items-published': ['8e8cd2a5ed88922c', '126fa7a1cdd59b6e'],
@@ -118,11 +118,20 @@ export const legacyRuleParameterValues: Readonly<Record<string, Readonly<Record<
  */
 export type LegacyRuleFormat = {
   subject: string
-  /** Input with one of these facts is in the former format. The default is every fact of `subject`. */
+  /**
+   * The names of the facts that identify this legacy format. A rule's input is in this format if it contains any of
+   * them. Defaults to all facts of `subject`.
+   */
   recognisedBy?: readonly string[]
-  /** Input with one of these facts is in a later format, whatever else the input contains. */
+  /**
+   * The names of input values that exist only in newer formats. If the input has any of them, it is not treated as this
+   * legacy format, even if `recognisedBy` matches.
+   */
   replacedBy: readonly string[]
-  /** The conditions as the released rule file had them. Their parameters come from the current rule. */
+  /**
+   * The rule's conditions as they were in an earlier Mukda release. They are evaluated with the current rule's
+   * parameter values.
+   */
   conditions: Pick<RuleFile['versions'][number], 'onDay' | 'applies' | 'requires' | 'tooLateWhen' | 'dueOn' | 'nextOn'>
 }
 
@@ -178,7 +187,10 @@ const byClosure = (appliesWith: string, deadline: object): LegacyRuleFormat => (
   },
 })
 
-/** For each rule, its former formats of facts, oldest first. The first format that matches the input is used. */
+/**
+ * The input formats that earlier releases accepted for each compliance rule, oldest first. The first format that
+ * matches an input is used.
+ */
 export const legacyFormatsByRule: Readonly<Record<string, readonly LegacyRuleFormat[]>> = {
   ...legacyAuditPlanRuleConditions,
   ...legacyComplaintCentreRuleConditions,
@@ -209,7 +221,8 @@ export const legacyFormatsByRule: Readonly<Record<string, readonly LegacyRuleFor
   ],
   'comptroller-general/code-of-ethics-acknowledged': [byLatestAct('auditor', 'ethicsAcknowledgedOn')],
   'comptroller-general/finding-followed-up': [byLatestOfFinding('issuedOn', 'lastFollowedUpOn')],
-  // Without `sentOn`, `owedMonthEndsOn` is the end of the first month that has not been reported.
+  // Earlier releases had no `sentOn` fact. They used `owedMonthEndsOn` for the last day of the earliest month whose
+  // report had not been sent.
   'interior/monthly-report-sent': [
     {
       subject: 'centre-reporting',

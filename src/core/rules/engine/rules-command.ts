@@ -31,12 +31,15 @@ export type RuleListing = {
 }
 
 /**
- * An evaluation as the command prints it. `missed` is set when the outcome is `breached` but no law is broken, and
- * `late` when the duty was done late.
+ * A rule's result as printed by the command line. `missed` is set if the outcome is `breached` but the unmet
+ * requirement is not a legal one. `late` is set if the duty was done after its deadline.
  */
 export type CompletedEvaluation = Evaluation & {missed?: true; late?: true}
 
-/** An evaluation that could not be made. `rule` is the id as given, null when it was not a text. */
+/**
+ * The output when a rule could not be evaluated. `rule` repeats the rule ID from the input, or is null if that ID was
+ * not a string.
+ */
 export type RefusedEvaluation = {rule: string | null; error: string}
 
 /** Translates a message into the user's language. */

@@ -1,5 +1,6 @@
-// Validates a rule's sentence templates. They may use only placeholders that a result can fill, no confidential facts,
-// and only comparisons that the rule makes.
+// Validates the message templates that describe a compliance rule's results. Each placeholder must be one that the
+// result can fill, and must not be confidential. A template's `when` condition must name a comparison that the rule
+// really makes.
 
 import {
   findFactDeclaration,
@@ -77,7 +78,10 @@ function templateProblem(name: string, outcome: Outcome, rule: Rule, confidentia
   return known ? null : 'sentenceUnknown'
 }
 
-/** Lists the placeholder names that a result with this version and outcome can fill. */
+/**
+ * Lists the placeholders, such as `dueOn`, that a rule's message for `outcome` can safely use. These are the values
+ * available in every result of this rule version with that outcome.
+ */
 function listFillablePlaceholders(version: RuleVersion, outcome: Outcome, subject: Subject): Set<string> {
   const leaves = listGuaranteedComparisons(version, outcome)
   const mayBeLate = outcome === 'breached' ? leaves.filter((leaf) => supportsDaysLate(leaf, version, subject)) : []
@@ -90,15 +94,19 @@ function listFillablePlaceholders(version: RuleVersion, outcome: Outcome, subjec
   ])
 }
 
-/** Lists the comparisons that always appear among the reasons of a result with this version and outcome. */
+/**
+ * Lists the comparisons that a result with this outcome is sure to report. Those in the rule's `applies` condition are
+ * always reported. Those in `requires` are too, unless the outcome is 'not-applicable'.
+ */
 function listGuaranteedComparisons(version: RuleVersion, outcome: Outcome): RuleComparison[] {
   const conditions = [version.applies, outcome === 'not-applicable' ? null : version.requires]
   return conditions.flatMap((condition) => (condition ? listRuleComparisons(condition) : []))
 }
 
 /**
- * Whether a comparison can fill a `late.<fact>` placeholder. Comparisons with the check date cannot: the number of days
- * late would change daily, so a stored result would soon be wrong.
+ * Whether a rule's message can show, with the placeholder `late.<fact>`, by how many days this comparison's deadline
+ * was missed. It cannot if the comparison uses the date of the check (`asOf`). That number would grow daily, so the
+ * stored message would soon be wrong.
  */
 const supportsDaysLate = (leaf: RuleComparison, {terms}: RuleVersion, subject: Subject): boolean =>
   leaf.operator === 'onOrBefore' &&

@@ -11,8 +11,9 @@ const streamType = 2
 /** The name of a stream that SheetJS adds to every container. LibreOffice cannot open a container that has it twice. */
 const librarySignature = '\x01Sh33tJ5'
 /**
- * The streams in sub-folders that are kept: previews and descriptions of embedded objects, form controls, and the caches of
- * pivot tables. Without its other streams, an embedded document is printed from its preview.
+ * Matches the nested streams to keep when links are stripped from a legacy Office file. These are previews and
+ * descriptions of embedded objects, form controls, and pivot table caches. An embedded document loses its other
+ * streams, so its preview is printed instead.
  */
 const keptNestedStreams =
   /\/(.(pic|pict|meta|eprint|print|olepres\d+|objinfo|compobj|ocxname)|contents)$|^_sx_db_cur\/[\da-f]+$/
@@ -41,14 +42,20 @@ export function removeCompoundFileLinks(file: Buffer): Buffer {
   return CFB.write(copy, {type: 'buffer'})
 }
 
-/** Where Word's header locates the tables of fields: for the text, headers, footnotes, comments, endnotes and text boxes. */
+/**
+ * Byte offsets in a .doc file's header, each holding the location of one table of Word fields. There are separate
+ * tables for the body, headers, footnotes, comments, endnotes and text boxes.
+ */
 const fieldTableOffsets = [0x11a, 0x122, 0x12a, 0x132, 0x21a, 0x262, 0x272]
 /**
  * The type codes of Word fields that load external content: INCLUDE, DDE, DDEAUTO, IMPORT, LINK, INCLUDEPICTURE and
  * INCLUDETEXT.
  */
 const linkFieldTypes = new Set([36, 45, 46, 55, 56, 67, 68])
-/** The AUTOTEXT field type, which replaces link fields because LibreOffice prints only its saved result. */
+/**
+ * Word's type code for an AUTOTEXT field. Fields that load external content are changed to this type, so that
+ * LibreOffice only prints the text already saved in them.
+ */
 const autoTextFieldType = 79
 const fieldBegin = 0x13
 
@@ -62,7 +69,8 @@ function removeWordLinks(document: Buffer, streams: Streams): void {
   const isWord97 = document.readUInt16LE(0) === 0xa5ec && document.readUInt16LE(2) >= 0xc0
   if (!table || !isWord97 || flags & 0x100) throw new Error('encrypted, or older than Word 97')
   for (const offset of fieldTableOffsets) {
-    // A table has count + 1 positions of four bytes, followed by a mark and a type for each entry.
+    // A Word field table with n entries starts with n + 1 positions of four bytes each. Two bytes per entry follow: a
+    // marker and the field's type. Its size is therefore 6n + 4 bytes.
     const count = Math.floor((document.readUInt32LE(offset + 4) - 4) / 6)
     const start = document.readUInt32LE(offset) + 4 * (count + 1)
     for (let at = start; at < start + 2 * count; at += 2)
@@ -96,7 +104,8 @@ function removeWorkbookLinks(workbook: Buffer): void {
   const pieces: Buffer[] = []
   for (let at = 0; at + 4 <= workbook.length; at += 4 + workbook.readUInt16LE(at + 2)) {
     const type = workbook.readUInt16LE(at)
-    // LibreOffice would decrypt a workbook that has Excel's default password.
+    // Reject encrypted workbooks, because their links cannot be removed. LibreOffice could still open one that uses
+    // Excel's default password.
     if (type === passwordRecord) throw new Error('encrypted')
     if (drawingRecords.has(type)) pieces.push(workbook.subarray(at + 4, at + 4 + workbook.readUInt16LE(at + 2)))
   }

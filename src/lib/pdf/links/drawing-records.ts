@@ -1,6 +1,6 @@
-// Removes links from the drawing records that .doc, .xls and .ppt files share ([MS-ODRAW]). A file can point to a record at
-// any position, so every position of a stream is tried. A record's header has a version and an instance in two bytes, a
-// type in two bytes, and a length in four.
+// Removes external links from the drawings in .doc, .xls and .ppt files, which share the format [MS-ODRAW]. A drawing
+// record can start anywhere in a stream, so every byte offset is checked. A record's header has 8 bytes: 2 for its
+// version and instance fields, 2 for its type and 4 for its length.
 import {constants, inflateRawSync} from 'node:zlib'
 import {maxInflatedBytes} from '../zip-parts.ts'
 import {rejectHiddenSvgLinks} from './hidden-svg.ts'
@@ -16,7 +16,10 @@ const propertyTableTypes = new Set([0xf00b, 0xf121, 0xf122])
 const metafileInstances = new Set([0x3d4, 0x216, 0x542])
 const propertyIds = {picture: 0x104, pictureName: 0x105, pictureFlags: 0x106, printName: 0x110}
 const pictureFlags = {doNotSave: 4, linkToFile: 8}
-/** Marks a property whose value is the length of its data. */
+/**
+ * If this bit is set in a drawing property's code, the property's value field holds the length of its data instead of
+ * the data itself.
+ */
 const complexFlag = 0x8000
 
 /** Removes links to external pictures from a stream's drawing records, in place. */
@@ -39,7 +42,10 @@ function readProperties(record: Buffer) {
   })
 }
 
-/** Turns a picture's file name into a property that LibreOffice ignores, so that no length in the file changes. */
+/**
+ * Disables a picture's link to an external file, by relabelling its file name as a property that LibreOffice ignores.
+ * Deleting the name would change the lengths stored in the document.
+ */
 function removePictureName(record: Buffer): void {
   const properties = readProperties(record)
   const length = record.readUInt32LE(4)

@@ -1,5 +1,5 @@
-// LibreOffice detects a picture's format from its content. SVG, which can link to files, may therefore stand wherever a
-// binary format expects a picture: in a metafile, or in an old Office file.
+// Rejects SVG with links that is hidden inside binary files. LibreOffice detects a picture's format from its content.
+// Any picture in a metafile or an old Office file could therefore really be an SVG, which can link to other files.
 import {constants, gunzipSync} from 'node:zlib'
 import {maxInflatedBytes} from '../zip-parts.ts'
 import {LinkedContentError} from './linked-content.ts'
@@ -30,7 +30,7 @@ function inflateBeginning(bytes: Buffer): string {
       text = gunzipSync(bytes.subarray(0, validLength + step), options).toString('latin1', 0, 4096)
       validLength += step
     } catch {
-      // The next round tries a shorter beginning.
+      // This many bytes are not valid gzip. The next iteration tries fewer.
     }
   }
   return text

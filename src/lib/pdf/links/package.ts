@@ -84,7 +84,8 @@ function cleanTag(tag: XmlTag, xml: string, depth: number): void {
 
 function cleanAddress(tag: XmlTag, attribute: XmlAttribute, depth: number): void {
   const {value} = attribute
-  // A chart names the document that contains it as the source of its data.
+  // An embedded chart uses the address `..` to take its data from the enclosing document. That is not an external link,
+  // so keep it.
   if (isInternalAddress(value) || (tag.name === 'chart' && /^\.\.\/?$/.test(value))) return
   const dataPrefix = /^data:[\w/+.-]*;base64,/.exec(value)?.[0]
   if (dataPrefix) checkInlineData(value.slice(dataPrefix.length), depth)
@@ -122,7 +123,10 @@ function checkInlineData(text: string, depth: number): void {
   if (!cleanPart(data, depth + 1).equals(data)) throw new LinkedContentError()
 }
 
-/** Rejects a part that shows a linked picture of which the file has no copy. */
+/**
+ * Throws if an XML file inside an Office document shows a picture that is only linked, with no copy embedded in the
+ * document.
+ */
 function rejectLinkedPictures(part: Buffer, relationships: Buffer): void {
   const isExternalById = new Map<string | undefined, boolean>()
   editTags(readXml(relationships) ?? '', (tag) => {

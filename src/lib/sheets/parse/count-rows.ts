@@ -48,8 +48,8 @@ function countFilledRows(xml: string): number {
 }
 
 /**
- * Whether a row is certainly not empty, judging by its raw XML. Text cells hold an index into the shared string table,
- * and one index may stand for the empty string. The row therefore counts only if it contains two different values.
+ * Whether a row's raw XML proves that the row is not empty. One cell value is no proof, because it may be the index of
+ * the empty string in the shared string table. Of two different values, at least one must be real.
  */
 function hasValue(row: string): boolean {
   values.lastIndex = 0

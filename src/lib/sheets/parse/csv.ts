@@ -33,7 +33,10 @@ export function parseCsvSheets(bytes: Uint8Array, limits: SheetLimits): Sheet[] 
 
 type Record = {row: number; cells: string[]}
 
-/** The records of a text. @throws Refusal invalid that names the row where a quote is never closed */
+/**
+ * Parses CSV text that arrives in chunks, and yields each row's number and cells.
+ * @throws Refusal invalid, naming the row in which a quote is never closed
+ */
 function* records(head: string, pieces: Iterator<string>, separator: Separator): Generator<Record, void> {
   let text = head
   let at = 0

@@ -1,4 +1,5 @@
-// What a number format does to a number: it shows a date, a percentage, or a pattern of digits with leading zeros.
+// Parses a spreadsheet's number formats to find out whether a cell shows a date, a percentage, or digits padded with
+// leading zeros.
 
 export type NumberFormat = {
   /** Whether the format shows a date, with or without a time. A time alone does not count. */
@@ -6,7 +7,10 @@ export type NumberFormat = {
   /** The year is shown in the Buddhist Era, 543 more than the year stored. */
   isBuddhist: boolean
   isPercent: boolean
-  /** `0000000000` or `000-000-0000`: zeros with dashes, spaces and dots between; null where digits are shown plainly. */
+  /**
+   * The format's digit pattern, such as `0000000000` or `000-000-0000`. Each zero stands for a digit, and dashes,
+   * spaces or dots may separate them. Null if the format has no such pattern.
+   */
   pattern: string | null
 }
 

@@ -37,9 +37,9 @@ function scoreSeparator(lines: readonly string[], separator: string): number {
 }
 
 /**
- * Returns the index of the first line that the separator really splits, or -1. A thousands separator ('25,470') does
- * not count. A separator followed by a space ('a, b') counts only if it occurs in all lines, or often in each remaining
- * line.
+ * Returns the index of the first line in which `separator` divides columns, or -1. A comma inside a number ('25,470')
+ * does not count. A separator followed by a space ('a, b') may be ordinary punctuation. It counts only if every line
+ * has one, or if every line from there on has at least three.
  */
 function findFirstTableLine(lines: readonly string[], separator: string): number {
   const pieces = lines.map((line) => line.replace(thousands, '0').split(separator).slice(1))

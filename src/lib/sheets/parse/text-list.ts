@@ -1,4 +1,5 @@
-// A list of texts that takes little more memory than their characters: a workbook may share a million of them.
+// A compact list of strings that needs little more memory than the characters themselves. A workbook's shared-string
+// table can hold a million strings.
 
 const textsPerBlock = 1024
 const recentCacheSize = 16_384

@@ -30,7 +30,10 @@ class HtmlTableParser implements XmlSink {
   readonly #covered: Uint32Array
   #row = 1
   #column = 0
-  /** The attributes of the row and the cell that are open. */
+  /**
+   * The HTML attributes of the `<tr>` and the cell currently being parsed. Each is null when the parser is outside such
+   * an element.
+   */
   #ofRow: string | null = null
   #ofCell: string | null = null
   #rowHasText = false
@@ -39,9 +42,9 @@ class HtmlTableParser implements XmlSink {
   #struck = false
   #tables = 0
   /**
-   * How many nested tables are currently being read as plain text of the enclosing cell. A nested table is read that
-   * way if the outer row already has text. Otherwise the outer table is assumed to be page layout, and the nested table
-   * supplies the rows.
+   * The current depth of the nested HTML tables that are being flattened into a cell's text. A nested table is
+   * flattened if the row around it already has text. If not, the outer table is assumed to be only for layout, and the
+   * nested table's rows are read as data.
    */
   #inner = 0
 

@@ -13,7 +13,10 @@ export type WorkbookParts = {
 
 type Relation = {id: string; type: string; target: string}
 
-/** Follows the relations from the package to its workbook. @throws Refusal invalid where there is none */
+/**
+ * Locates the worksheets, shared strings and styles inside an .xlsx archive, by following its relationship files.
+ * @throws Refusal invalid if the archive contains no workbook
+ */
 export async function findWorkbookParts(parts: ZipParts): Promise<WorkbookParts> {
   const workbook = (await readRelations(parts, '')).find((relation) => relation.type === 'officeDocument')?.target
   if (!workbook || !parts.has(workbook)) throw notAWorkbook()

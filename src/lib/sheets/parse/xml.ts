@@ -39,7 +39,10 @@ export function scanXmlText(xml: string, sink: XmlSink): void {
   if (scan(xml, sink).trim() !== '') throw corruptSheetRefusal()
 }
 
-/** Scans all complete tags and returns the rest. */
+/**
+ * Passes every complete tag, and the text before it, to `sink`. Returns the unprocessed end of the input, such as a tag
+ * that is cut off.
+ */
 function scan(xml: string, sink: XmlSink): string {
   let at = 0
   for (;;) {
@@ -128,7 +131,10 @@ export function readCountAttribute(attributes: string, name: string, otherwise: 
 
 export const isXmlTrue = (value: string | null): boolean => value === '1' || value === 'true' || value === 'on'
 
-/** An attribute in single quotes, or with white space around its equals sign. */
+/**
+ * Reads an XML attribute written in a less common form, such as `a='1'` or `a = "1"`. Returns null if the attribute is
+ * absent.
+ */
 function unusualAttribute(attributes: string, name: string): string | null {
   if (!attributes.includes(`${name}=`) && !attributes.includes(' =')) return null
   const pattern = cachedPatterns.get(name) ?? new RegExp(`(?:^|\\s)${name}\\s*=\\s*(?:"([^"]*)"|'([^']*)')`)

@@ -12,9 +12,9 @@ import {externalReplyFileSubject} from '../follow-up/finding/others/others.ts'
 import {tortStepFileSubject} from '../follow-up/tort/tort.store.ts'
 
 /**
- * A table whose rows belong to an engagement. `by` is its foreign key to the parent table `of`. `subjects` are its
- * subject names in the audit trail and in attachments. `words` lists the columns to search for a person's name, for a
- * table that is too large to read whole or has no id column.
+ * Describes a table whose rows belong to an engagement. `of` is its parent table, and `by` is the foreign key column
+ * that points there. `subjects` are the record type names used for its audit events and attachments. `words` lists the
+ * columns to search for a person's name, and is needed if the table is too large to load or has no ID column.
  */
 type DependentTable = {table: TableName; of: TableName; by: string; subjects?: string[]; words?: string[]}
 

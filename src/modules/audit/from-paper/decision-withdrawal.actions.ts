@@ -19,7 +19,8 @@ import {freezeRiskAssessment} from '../planning/risk/risk-freeze.ts'
 import type {LongTermAuditPlanTable, PlanEditionTable} from '../tables.ts'
 
 /**
- * The status after a withdrawal: `draft` if the approval itself is withdrawn, or `proposed` if only its signature is.
+ * `state` is the status to which a plan or charter returns. It is `draft` if the whole approval is withdrawn, and
+ * `proposed` if only the signature is withdrawn.
  */
 type WithdrawalOptions = {state: 'draft' | 'proposed'; reason?: string}
 
@@ -55,7 +56,8 @@ export async function withdrawPlanDecision(tx: Tx, id: string, {state, ...why}: 
   const plan = await annualAuditPlans.locked(tx, id, null)
   const [latest, ...earlier] = await listAnnualPlanEditions(tx.db, [id])
   if (!latest?.decisionId) throw conflict('auditPaper.problem.laterEdition')
-  // Raises an alert, because the audits of an unapproved plan are no longer required and can be removed.
+  // Withdrawing a plan's approval raises an oversight alert. Without the approval, the planned audits are no longer
+  // required and could be removed.
   const more = {...why, ...(latest.state === 'approved' && {alert: {key: 'audit.alert.planUnapproved'}})}
   await annualPlanEditions.update(tx, latest, {...undecided, state})
   const before = latest.state === 'approved' && earlier.find((each) => each.state === 'superseded')
@@ -134,7 +136,8 @@ export async function reopenCharter(tx: Tx, id: string): Promise<void> {
 }
 
 export async function reopenLongTermPlan(tx: Tx, id: string): Promise<void> {
-  // A rejected plan does not reserve its years, so another plan may cover them by now.
+  // While this long-term plan was rejected, another plan may have been created for the same years. Refuse to reopen it
+  // if they overlap.
   const row = await longTermPlans.locked(tx, id, null)
   const others = (await lockLongTermPlans(tx.db, row.unitId)).filter(({fromYear}) => fromYear !== row.fromYear)
   if (findOverlappingPlan(others, row, [])) throw conflict('auditPaper.problem.laterEdition')

@@ -41,8 +41,9 @@ export const progressLetterFields = {
 }
 
 /**
- * Locks the finding for a new agency letter, and checks that the letter is not dated before the finding's issue, its
- * amendments, or the agency's earlier responses and progress reports.
+ * Locks an audit finding before a letter from the audited agency is recorded on it. The letter must not be dated before
+ * the finding was issued or last amended. Nor may it be older than the agency's previous responses and progress
+ * reports.
  */
 async function lockFindingForLetter(tx: Tx, id: string, {doneOn, version}: {doneOn: string; version: number}) {
   const finding = await lockFindingForFollowUp(tx, id, 'follow-up', version)

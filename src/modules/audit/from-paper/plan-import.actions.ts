@@ -45,10 +45,12 @@ const quarters = /(?:ไตรมาส(?:ที่)?|q) ?([1-4](?!\d)(?: ?(?:[-
 const expandToMonthNames = (text: string): string =>
   arabicDigits(text)
     .replaceAll('.', '')
-    // A quarter followed by months in brackets is dropped, so that only those months count.
+    // If a cell gives a quarter and then months in brackets, as in 'Quarter 1 (Oct-Nov)', remove the quarter. Only the
+    // named months should count.
     .replace(/ไตรมาส(?:ที่)? ?[1-4] ?(?=\((?!ปี|พศ|\d{4}))/g, '')
     .replace(/[‐-―−~]|(?:จน)?ถึง/g, '-')
-    // Dashes used as list bullets become commas, so that they are not read as ranges.
+    // If the text starts with a dash, its dashes are list bullets. Turn the later ones into commas, so that '- Jan -
+    // Mar' is not read as January to March.
     .replace(/^-.*/, (list) => list.replaceAll(' - ', ', '))
     .replace(/ตลอด(?:ทั้ง)?ปี|ทั้งปี|ทุกเดือน|ทุกไตรมาส/g, span(0, 12))
     .replace(/ครึ่งปี(แรก|หลัง)/g, (_, half) => span(half === 'แรก' ? 0 : 6, 6))

@@ -65,8 +65,8 @@ export const auditOrderOnPaperHandler: OnPaperHandler = {
 type Order = Pick<PlanItemTable, 'orderedBy' | 'orderedOn' | 'orderLetter'>
 
 /**
- * Records who ordered an audit in the plan. Earlier signatures are kept, because an earlier edition may still name
- * their signers.
+ * Records who signed the order to add an audit to the plan. Signatures recorded before are kept, because an earlier
+ * edition of the plan may still name those signers.
  * @throws Refusal invalid at `orderedBy`
  */
 export async function recordAuditOrderSigner(tx: Tx, deps: Deps, {id, unitId}: Owner, order: Order, before?: Order) {

@@ -73,8 +73,8 @@ async function makeLead(tx: Tx, id: string, officialId: string, day: Day): Promi
 }
 
 /**
- * Undoes the handover of a team membership. The successor remains a member if they were one before, are among the
- * `planned` auditors, or still have work in the engagement.
+ * Undoes a handover by putting the original auditor back on the engagement's team. The successor stays on the team only
+ * if they were a member before, are in `planned`, or still have work in the engagement.
  */
 export async function restoreTeamMembership(
   tx: Tx,
@@ -97,8 +97,8 @@ export async function restoreTeamMembership(
   const isStandIn = taken[0]?.fromDay === passing.day && !planned.includes(to.officialId)
   const successorLeaves = isStandIn && !work.some(({engagementId}) => engagementId === id)
   const hasBegun = place.fromDay < day
-  // Removes the successor before changing the lead. Otherwise the successor would be recorded as an ordinary member for
-  // that day.
+  // When undoing a handover, remove the successor from the team before restoring the original lead. In the other order,
+  // the successor would be recorded as an ordinary team member for that day.
   if (successorLeaves && hasBegun)
     await removeTeamMember(tx, id, place.id, {toDay: addDays(day, -1), reason, version: place.version})
   if (place.role === 'lead') await makeLead(tx, id, from.officialId, day)

@@ -204,9 +204,10 @@ const latestAnswers = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
 )
 
 /**
- * Lists the agencies' latest responses to open findings that need the auditors' attention. An objection is listed until
- * the auditors reply, and an agreement only until it is followed up or reported to the governor. The query does not
- * filter by the auditor's teams, because that would also scan their closed findings.
+ * Lists the agency responses to open findings that await the auditors, taking only the latest response to each finding.
+ * If the agency objected, the response is listed until the auditors reply. If it agreed, the response is listed until
+ * the finding is followed up or reported to the governor. The query does not filter by the auditor's teams, because
+ * that would also scan their closed findings.
  */
 export const listPendingAgencyResponses = ({db, ability}: AuditorTaskContext) =>
   latestAnswers(db, {rows: visible(ability, 'follow-up', 'Finding', 'finding')})

@@ -62,8 +62,8 @@ async function engagementTasks(me: AuditorTaskContext): Promise<Task[]> {
       dueOn,
       isAboutPublic: row.notifiedOn !== null,
     }
-    // The lead auditor needs to act only if the stage has a due date or the report must be written. The response stage
-    // is the agency's work until it is overdue.
+    // The lead auditor has something to do only if the engagement's current stage has a due date, or the report must be
+    // written. While the audited agency is responding, the lead auditor acts only once that response is overdue.
     const step = dueOn === null ? (state === 'draft-report' ? 'report' : null) : stage
     const hasStep = step !== null && (step !== 'response' || (dueOn !== null && dueOn < me.today))
     const led: Task = {...task, ...(step && {verb: message(`step.${step}`)}), ...(!hasStep && {kind: 'standing'})}
@@ -193,8 +193,8 @@ async function tortTasks(me: AuditorTaskContext): Promise<Task[]> {
     const hasLeft = auditorId !== null && present?.every(({id}) => id !== auditorId)
     if (!isOwn && !watches && !reassigns && !hasLeft) return []
     const [step, ...otherSteps] = tort.next && hasDamage(tort) ? tortStages[tort.next] : []
-    // An unopened tort case has no auditor in charge yet. Permission is checked as if this user were in charge, because
-    // the user who makes the first entry in a case takes charge of it.
+    // A tort case that has not been opened yet has no auditor in charge. Whoever makes its first entry takes charge, so
+    // check the permission as if this user already were in charge.
     const inCharge = {unitId: tort.unitId, findingId: tort.id, auditorId: tort.caseId ? auditorId : me.officialId}
     const records = isOwn && !reassigns && can(me.ability, 'edit', 'TortCase', inCharge)
     return {

@@ -146,8 +146,8 @@ export async function appendAgendaItem(
   const {secrecy = 'open'} = input
   const row = {...input, secrecy, meetingId, committeeId, unitId, place, toldOn, state: 'waiting'} as const
   const concerned = people.length > 0 ? {after: {parties: joinPartyNames(people)}} : {}
-  // No permission on the new agenda item is checked, because permission to edit the meeting is enough. This includes a
-  // chair who may edit the meeting only in order to manage one item in the secretary's place.
+  // Skip the permission check on the new item, because anyone who may edit the meeting may add one. That includes a
+  // chair who may edit the meeting only because they manage one item in place of the secretary.
   const item = await agendaItems.locked(tx, await agendaItems.add(tx, null, row, verb, concerned), null)
   await setAgendaItemParties(tx.db, item.id, people)
   if (toldOn !== null) await recordAgendaChange(tx, item, {kind: 'added', titleBefore: null, titleAfter: item.title})

@@ -33,7 +33,7 @@ export const agendaItems = entity('agendaItem', {
     'toldOn',
     // Not logged for the item, because the presiding member is logged in the meeting's own history.
     'presiderId',
-    // The event records the absentees by name instead.
+    // The raw `absentees` column is not logged, because the audit event lists the absent members by name.
     'absentees',
     // These columns are not logged in the audit trail. An item's origin never changes, and its position matters only
     // for the agenda's layout.
@@ -44,7 +44,8 @@ export const agendaItems = entity('agendaItem', {
     'sourceSubject',
     'sourceId',
     'carriedFrom',
-    // Discussion notes are saved continuously during typing, and the resolution has its own events.
+    // Changes to these two columns are not logged. Discussion notes are saved continuously during typing, and the
+    // resolution has its own audit trail events.
     'discussion',
     'resolution',
   ],

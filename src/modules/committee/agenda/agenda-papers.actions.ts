@@ -93,7 +93,8 @@ export async function replaceAgendaAttachment(
   const sealing = row.secrecy !== 'open' || old.sealed ? {sealWith: keys} : {}
   const fileId = await replaceFile(tx, old, {
     name,
-    // After the notice, the file keeps the title that members saw on the agenda.
+    // Once the agenda has been sent to members, a replacement file keeps the title that they saw. Before that, only a
+    // custom title is carried over.
     title: row.toldOn === null ? readCustomFileTitle(keys, old) : readFileDisplayTitle({keys}, old),
     bytes,
     field: 'file',
@@ -120,7 +121,7 @@ export async function removeAgendaAttachment(
   await retireEnclosureNumber(tx.db, id, file)
   for (const each of [attachment, ...listEarlierFileVersions(files, attachment)]) await removeFile(tx, each.id)
   if (attachment.replacedBy) return
-  // The name of an encrypted file must never be stored in plain text.
+  // The record of agenda changes is stored in plain text, so it must not include the name of an encrypted attachment.
   const titleBefore = attachment.sealed ? null : (attachment.title ?? attachment.name)
   if (row.toldOn !== null)
     await recordAgendaChange(tx, row, {kind: 'paperWithdrawn', titleBefore, titleAfter: row.title})

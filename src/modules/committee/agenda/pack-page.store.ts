@@ -1,6 +1,6 @@
 import type {Reader} from '#core'
 
-/** Whether any edition of the pack had this page. */
+/** Whether the page number `page` appears in any edition of a meeting's document pack. */
 export async function wasPageInPack(db: Reader, meetingId: string, page: string): Promise<boolean> {
   const rows = await db
     .selectFrom('packSection')

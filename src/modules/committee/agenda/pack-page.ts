@@ -1,4 +1,5 @@
-// The page numbers, labels and anchors with which a meeting pack is read on screen.
+// Helpers for navigating a meeting pack (the combined agenda papers) on screen: page labels, link anchors and the
+// go-to-page form.
 import type {Translate} from '#core'
 import {buildNormalisedSearchText} from '#thai'
 import {meetingPath} from '../meeting/meeting.ts'

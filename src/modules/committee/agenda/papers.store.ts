@@ -14,7 +14,10 @@ export async function listEarlierCarriedItems(db: Reader, {carriedFrom}: AgendaI
   return earlier
 }
 
-/** The items to which this one was carried over, in that order. */
+/**
+ * Follows an agenda item that was carried over from meeting to meeting. Returns its copies on the later agendas,
+ * earliest first.
+ */
 export async function listLaterCarriedItems(db: Reader, id: string): Promise<AgendaItemTable[]> {
   const next = await db.selectFrom('agendaItem').selectAll().where('carriedFrom', '=', id).executeTakeFirst()
   return next ? [next, ...(await listLaterCarriedItems(db, next.id))] : []
@@ -35,7 +38,7 @@ export async function hasCarriedAttachments(db: Reader, id: string): Promise<boo
   return event !== undefined
 }
 
-/** Whether the item's agenda changes still store the name of a withdrawn attachment. */
+/** Whether the change log of an agenda item still contains the file name of a withdrawn attachment. */
 export async function hasWithdrawnFileNames(db: Reader, itemId: string): Promise<boolean> {
   const change = await db
     .selectFrom('agendaChange')
@@ -58,7 +61,7 @@ export const eraseWithdrawnFileNames = (db: Writer, itemId: string) =>
 export const listSecretAgendaItemIds = (db: Reader) =>
   db.selectFrom('agendaItem').select('id').where('secrecy', '<>', 'open').execute()
 
-/** Items that were carried over and are still to be dealt with. */
+/** Lists the agenda items that were postponed from an earlier meeting and have not been concluded yet. */
 export const listPendingCarriedItems = (db: Reader) =>
   db
     .selectFrom('agendaItem')
@@ -124,8 +127,8 @@ export const hasEnclosuresAwaitingConversion = async (db: Reader): Promise<boole
   0
 
 /**
- * Marks an enclosure's number as unused, so that the following enclosures are not renumbered after members have
- * received the agenda. Call this before withdrawing the enclosure.
+ * Reserves the number of an agenda item's enclosure, if members have already received the agenda. For example,
+ * enclosure 3 then keeps its number when enclosure 2 is withdrawn. Call this before withdrawing the enclosure.
  */
 export async function retireEnclosureNumber(db: Writer, itemId: string, fileId: string): Promise<void> {
   const item = await agendaItemById(db, itemId)

@@ -1,4 +1,5 @@
-// Keeps recusals in step with the people whom an item concerns.
+// Detects which committee members have a conflict of interest with the people whom an agenda item concerns, and updates
+// the members' recusals to match.
 
 import type {Reader, Tx} from '#core'
 import {newId} from '#lib'
@@ -99,8 +100,8 @@ async function syncMemberRecusals(
 }
 
 /**
- * Adds and lifts the automatic recusals of secretaries without a seat. Another secretary or the chair manages the item
- * of a recused secretary.
+ * Updates the automatic recusals from an agenda item for secretaries who are not committee members. If a secretary is
+ * recused, another secretary or the chair manages the item.
  */
 async function syncSecretaryRecusals(
   tx: Tx,

@@ -37,7 +37,10 @@ export type ItemCopyTable = CommitteeRecordedColumns & {
   electronic?: 1 | null
 }
 
-/** The recusal of a secretary without a seat from an agenda item, which someone else must then manage. */
+/**
+ * Records that a committee's secretary must stay out of an agenda item, so that someone else has to manage it. This
+ * table is for secretaries who are not themselves members of the committee.
+ */
 export type SecretaryRecusalTable = CommitteeRecordedColumns & {
   id: string
   itemId: string

@@ -32,7 +32,10 @@ const toFileOwner = ({id, unitId, secrecy}: AgendaItemTable) => ({
   secret: secrecy !== 'open',
 })
 
-/** Encrypts a secret item's attachments, including those of the items from which it was carried over. */
+/**
+ * Encrypts the attachments of a secret agenda item. If the item was carried over from earlier meetings, its attachments
+ * from those meetings are encrypted too.
+ */
 async function sealAttachments(tx: Tx, keys: Keys, item: AgendaItemTable): Promise<void> {
   if (item.secrecy === 'open') return
   for (const each of [item, ...(await listEarlierCarriedItems(tx.db, item))]) {
@@ -54,8 +57,8 @@ async function carryAttachments(tx: Tx, keys: Keys, item: AgendaItemTable): Prom
   const own = await filesOfRecord(tx.db, agendaItemSubject, item.id)
   const fileKey = (file: (typeof own)[number]) => `${file.size} ${readFileName({keys}, file)}`
   const missing: typeof own = []
-  // Skips enclosures that came from answers to the committee's tasks and letters. Those answers may have changed, so
-  // their files are copied afresh from the answers themselves.
+  // Do not carry over attachments that were copied from responses to the committee's tasks and letters. A response may
+  // have changed since, so its files are copied again from the response itself.
   const ofAnswers = (await listCopiedAnswerFiles(tx.db, item.sourceId ?? '')).map(({fileId}) => fileId)
   for (const {id} of await listEarlierCarriedItems(tx.db, item)) {
     const attachments = listLatestFileVersions(await filesOfRecord(tx.db, agendaItemSubject, id))
@@ -70,8 +73,8 @@ async function carryAttachments(tx: Tx, keys: Keys, item: AgendaItemTable): Prom
 }
 
 /**
- * Copies a proposed record's attachments to its agenda item. Files attached after the proposal are skipped, because
- * nobody chose to send them.
+ * When a record that was proposed for a meeting becomes an agenda item, copies the record's attachments to the item.
+ * Files attached after the proposal are skipped, because nobody chose to send them to the committee.
  */
 async function copyOfferedFiles(tx: Tx, keys: Keys, item: AgendaItemTable): Promise<void> {
   const offer = item.sourceId !== null && (await findAgendaProposalWithFiles(tx.db, item))
@@ -88,8 +91,9 @@ const handlersByEventType: Record<string, (tx: Tx, keys: Keys, item: AgendaItemT
 }
 
 /**
- * Builds the event listener that copies or encrypts an item's attachments. It runs in the same transaction, however the
- * item was added, carried over or changed.
+ * Creates the event listener that keeps an agenda item's attachments up to date. It copies them when an item is added
+ * or carried over, and encrypts them if a change makes the item secret. It runs in the same transaction as the change,
+ * whichever code made it.
  */
 export const syncAgendaAttachments =
   ({keys}: {keys: Keys}) =>

@@ -45,7 +45,10 @@ export const listTaskOwnerNames = (rows: readonly Pick<ResolutionTaskTable, 'who
   ...new Set(rows.map(({who, groupName}) => groupName ?? who)),
 ]
 
-/** Groups rows into tasks. Each task is its first row, with all owners' names in `who` and all its rows in `rows`. */
+/**
+ * A task assigned by a committee resolution is stored as one row per owner. This merges those rows into one object per
+ * task. It has the first row's columns, all owners' names in `who`, and the original rows in `rows`.
+ */
 export const groupResolutionTasks = <Row extends ResolutionTaskTable>(all: readonly Row[]) =>
   [...Map.groupBy(all, resolutionTaskKey).values()].map((rows) => ({
     ...rows[0]!,

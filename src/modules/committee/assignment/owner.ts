@@ -78,9 +78,9 @@ type FoundOwners = {owners: TaskOwner[]; problems: Problem[]}
 export type TaskOwnersResolver = (who: string | null, agencies?: readonly string[]) => Promise<FoundOwners>
 
 /**
- * Returns a function that resolves a task's owners from text (a name, a group or a list) and from selected agency IDs.
- * The `current` owners are matched by their stored names, because a unit may since have been renamed, closed or added
- * to a group.
+ * Returns a function that finds a task's owners from the selected agency IDs and the entered text (a name, a group or a
+ * list). The task's existing owners (`current`) are recognised by their saved names. Their units may since have been
+ * renamed, closed or added to a group.
  */
 export async function createTaskOwnersResolver(
   db: Reader,
@@ -105,8 +105,8 @@ export async function createTaskOwnersResolver(
   }
 
   /**
-   * Splits text into owners. The text counts as a list only if one of its parts is a known name, because an outside
-   * body's name may contain a comma.
+   * Parses the text that names a task's owners, which may be one name or a list. An outside body's name can contain a
+   * comma, so the text is split only if one of the parts is a known name.
    */
   async function listed(who: string): Promise<FoundOwners[]> {
     // The correction form is prefilled with the current owners' names, separated by commas. A name may itself contain a
@@ -129,9 +129,9 @@ export async function createTaskOwnersResolver(
     const ticked = units.filter(({id}) => agencies.includes(id))
     if (ticked.length < new Set(agencies).size) problems.push(buildFieldError('agencies', 'form.choiceUnknown'))
     const all = [...found.flatMap((each) => each.owners), ...ofUnits(ticked, null)]
-    // An owner may be named twice, for example by name and through the group 'all districts'. The owner is then stored
-    // as a member of the largest such group. If the owner is removed later, that group is known to be incomplete and
-    // its name is no longer used.
+    // A task's owner may be entered twice, for example by name and as part of the group 'all districts'. Keep the entry
+    // from the largest group. If that owner is later removed, Mukda can then tell that the group is incomplete and stop
+    // showing the group's name.
     const sizeOf = ({groupName}: TaskOwner) => unitKindsByGroup.get(groupName ?? '')?.length ?? 0
     all.sort((a, b) => sizeOf(b) - sizeOf(a))
     return {owners: all.filter((one) => all.find((other) => isSameOwner(one, other)) === one), problems}

@@ -11,8 +11,8 @@ import type {Day, Lang} from '#thai'
 type Seat = {capacity: string; least: number; most: number | null}
 
 /**
- * The requirements for a type of committee during a period. `certainty` is `office` if they come from the letter that
- * established the committee.
+ * The rules, such as seats and notice periods, that apply to a type of committee between `from` and `to`.
+ * `citation.certainty` is 'office' if their source is the letter that established the committee.
  */
 export type CommitteeRequirements = {
   from: Day

@@ -182,8 +182,8 @@ function buildMemberRow(
 }
 
 /**
- * Builds the row of a former or future member. `keeps` is the committee's path if the user may edit it. `isVacant`
- * means that the member has left and has no successor.
+ * Builds the table row of a former or future committee member. `keeps` is the committee's URL path, used for the edit
+ * links, or null if the user may not edit. `isVacant` means that the member has left and has no successor.
  */
 const buildInactiveMemberRow = (
   seat: CommitteeMemberTable & {hasDeparted?: true},

@@ -165,13 +165,14 @@ export function buildCommitteeFacts(
       ? {executiveMembersFromLocalCouncils: councils.filter(({localExecutive}) => localExecutive === 1).length}
       : {}),
   }
-  // The composition is unknown until the first member is entered.
+  // Leave out the facts about the committee's membership until at least one member is recorded. The compliance rules
+  // then treat those facts as unknown.
   return {...termFacts, ...(seats.length > 0 && composition)}
 }
 
 /**
- * The committee types that keep their compliance results after closure. Their composition is then checked as of their
- * last day.
+ * Committees of these types keep their compliance results after they are closed. The rules then check the membership
+ * that the committee had on its last day.
  */
 const kindsWithRules = ['ocsc-subcommittee', 'good-governance']
 

@@ -165,7 +165,8 @@ export const listSeatsToHandOver = (db: Reader, holder: ResponsibilityHolder, da
       is('seat.endedOn', 'is', null).or(is('seat.endedOn', '>', day).and('seat.endedOn', '>', is.ref('seat.fromDay'))),
     )
     .where('successor.id', 'is', null)
-    // An official who left, returned and was seated again has only the later seat to hand over.
+    // Skip a seat if the same official has since taken a newer seat on that committee, after leaving and returning.
+    // Only the newer seat needs to be handed over.
     .where(({not, exists, selectFrom}) =>
       not(
         exists(

@@ -203,7 +203,8 @@ export function memberRoutes(router: Routes, deps: Deps): void {
         : seatingPage(record, t)
     },
     check(input, {seating}) {
-      // The other fields cannot be validated without the first step's choices.
+      // This is the second page of a two-step form. Its fields can be validated only if the seat choices from the first
+      // page (`seating`) are present.
       requireSeating(seating)
       return validateMemberTerm(input)
     },
@@ -293,8 +294,8 @@ function seatRoutes(router: Routes, deps: Deps): void {
 }
 
 /**
- * Loads the context of the appointment form. `seating` is null at the first step, and `search` runs only when the form
- * is shown.
+ * Loads the data for the form that appoints a committee member. `seating` is the type of seat, or null until the user
+ * has chosen it. `search` is lazy, so that candidates are looked up only when the form is displayed.
  */
 async function loadAppointmentContext(ctx: Ctx, deps: Deps) {
   const committee = await loadEditableCommittee(ctx, deps)

@@ -27,7 +27,7 @@ export type CommitteeDetails = {
   warnings: SeatWarning[]
 }
 
-/** Reads these committees as they stood on a day. */
+/** Loads the seats, members and warnings of these committees as of `day`. */
 export async function readCommittees(
   deps: Deps,
   rows: readonly CommitteeTable[],

@@ -103,8 +103,8 @@ export const loadTermRules = (deps: Pick<Deps, 'modules' | 'clock' | 'db' | 'off
 export type TermOfOfficeRules = Awaited<ReturnType<typeof loadTermRules>>
 
 /**
- * Warns of a seat without a term whose holder has left according to the personnel register. The warning remains until
- * the secretary fills the seat or records its end.
+ * Warns of a vacancy when the personnel register shows that a committee member has left. Applies only to seats with no
+ * fixed end date. The warning remains until the secretary fills the seat or records its end.
  */
 function departureWarnings(seat: SeatTerm, seats: readonly SeatTerm[], day: Day): SeatWarning[] {
   const {id, capacity, toDay, endedOn: since, hasDeparted} = seat

@@ -32,8 +32,9 @@ export const listMembersAtTermEnd = <S extends SeatTerm>(seats: readonly S[], la
   seats.filter(({toDay, endedOn}) => toDay === lastDay && (endedOn === null || endedOn > lastDay))
 
 /**
- * The date on which a seat was renewed after its term, or null. A new term may have fewer members, so a seat without a
- * successor counts as renewed once its holder has left and a new member sits in the same capacity.
+ * Returns the date on which a committee seat was filled again after its term ended, or null. This is normally the
+ * successor's start date. A seat may have no successor, because the new committee can be smaller. It then counts as
+ * renewed once its holder has left and any new member has the same role.
  */
 export function seatRenewalDate(seat: SeatTerm, seats: readonly SeatTerm[]): Day | null {
   const successor = findSeatSuccessor(seat, seats)

@@ -78,7 +78,8 @@ export const meetingEndWithdrawal = meetings.withdrawal({
     for (const stay of room.stays)
       if (stay.leftAt === row.endedAt) await attendancePeriods.update(tx, stay, {leftAt: null})
     for (const item of await listAllAgendaItems(tx.db, id)) {
-      // Items that the meeting deliberately deferred stay deferred.
+      // Reopen only the agenda items that were deferred automatically because the meeting ended. Items that the
+      // committee chose to defer stay deferred.
       if (item.state !== 'deferred' || (item.openedAt !== null && item.closedAt !== row.endedAt)) continue
       await agendaItems.change(tx, item, {state: 'waiting', openedAt: null, closedAt: null}, 'reopened', {reason})
       await undoItemCarryOver(tx, item, room.seats, reason)
@@ -123,7 +124,8 @@ export async function undoItemCarryOver(tx: Tx, item: AgendaItemTable, seats: re
     await agendaItems.update(tx, await agendaItems.locked(tx, id, null), {carriedFrom: null})
     await moveItemCopies(tx.db, id, item)
     await carryNotesAndQuestions(tx, id, item.id, 'all')
-    // Copies the later item's parties and recusals back, so that everyone recused from it stays recused.
+    // Copy the parties and recusals from the later agenda item back to the reopened one. Anyone who was recused at the
+    // later meeting then stays recused.
     const people = await listAgendaItemParties(tx.db, [id])
     const before = {parties: joinPartyNames(await listAgendaItemParties(tx.db, [item.id]))}
     if (before.parties !== joinPartyNames(people)) {

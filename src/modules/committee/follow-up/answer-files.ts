@@ -46,7 +46,10 @@ async function listAnswerFiles({db}: Tx, {sourceSubject, sourceId}: AgendaItemTa
   })
 }
 
-/** Notifies members who already have the agenda that a waiting item's attachments changed. */
+/**
+ * Records that an agenda item's attachments changed, so that the members are notified. This applies only if they were
+ * already told about the item and it is still waiting to be discussed.
+ */
 async function notifyAttachmentChange(
   tx: Tx,
   item: AgendaItemTable,
@@ -64,7 +67,8 @@ async function removeOutdated(tx: Tx, item: AgendaItemTable, answers: readonly A
     if (!copy || answers.some(({file, prefix}) => file.id === copy.originalId && prefix === copy.prefix)) continue
     await retireEnclosureNumber(tx.db, item.id, id)
     await removeFile(tx, id)
-    // If the secretary replaced this copy, the replacement remains as the enclosure.
+    // If the secretary had replaced the removed file with another, the agenda item still has that attachment. There is
+    // then no withdrawal to announce.
     if (replacedBy) continue
     await deleteCopiedAnswerFile(tx.db, id)
     await notifyAttachmentChange(tx, item, 'paperWithdrawn', sealed || item.secrecy !== 'open' ? null : name)

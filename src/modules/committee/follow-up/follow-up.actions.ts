@@ -49,7 +49,10 @@ type Source = {
   wording(meetsOn: Day): {title: string; background: string}
 }
 
-/** Loads the resolutions with open tasks, the unanswered letters, and any other sources whose IDs are in `ids`. */
+/**
+ * Loads what a committee's meeting should follow up: resolutions with open tasks, and unanswered letters. Those listed
+ * in `ids` are included even if they are finished.
+ */
 async function loadFollowUpSources({db}: Tx, committeeId: string, ids: readonly string[]): Promise<Source[]> {
   const resolutions = await listResolutionsToFollowUp(db, committeeId, ids)
   const itemIds = resolutions.map(({itemId}) => itemId)
@@ -90,7 +93,8 @@ export async function syncFollowUpItems(tx: Tx, committeeId: string): Promise<vo
   const sourceIds = pending.flatMap(({sourceId}) => sourceId ?? [])
   const sources = await loadFollowUpSources(tx, committeeId, sourceIds)
   const next = coming.find(({heldOn}) => heldOn >= tx.today)
-  // Follow-ups pending in a meeting in progress are not added again: that meeting deals with them or defers them.
+  // Find the follow-up items that are still on the agenda of a meeting in progress. Do not add them to the next agenda,
+  // because that meeting will either discuss or defer them.
   const inRoom = pending.filter((it) => it.meetingState === 'open' && ['waiting', 'open'].includes(it.state))
   for (const meeting of coming) {
     const own = pending.filter(({meetingId}) => meetingId === meeting.id)

@@ -44,7 +44,8 @@ export const createFollowUpListener =
     const withAnswers = new Set([
       ...committeeIds,
       ...changed.filter(isFollowUpAgendaItem).map(({committeeId}) => committeeId),
-      // A file event on a resolution means that the scan of an answer on paper was corrected.
+      // Include the committees whose resolutions had an attachment changed. Such a change means that someone corrected
+      // the scan of a follow-up answer received on paper.
       ...(await listOwningCommitteeIds(db, 'resolution', idsOf(fileEventTypes))),
     ])
     for (const id of withAnswers) await syncAnswerEnclosures(tx, keys, id)

@@ -17,7 +17,7 @@ export async function listOwningCommitteeIds(
   return rows.map(({committeeId}) => committeeId)
 }
 
-/** The follow-ups on the agendas of a committee's meetings that are not over, withdrawn ones too. */
+/** Lists the follow-up agenda items of a committee's upcoming and ongoing meetings. Withdrawn items are included. */
 export const listPendingFollowUpItems = (db: Reader, committeeId: string) =>
   db
     .selectFrom('meeting')
@@ -30,7 +30,10 @@ export const listPendingFollowUpItems = (db: Reader, committeeId: string) =>
     .orderBy('agendaItem.id')
     .execute()
 
-/** Lists the resolutions that have an open task or belong to one of these items, oldest first. */
+/**
+ * Lists a committee's resolutions that still have an unfinished task, plus the resolutions on the agenda items in
+ * `itemIds`. The oldest comes first.
+ */
 export function listResolutionsToFollowUp(db: Reader, committeeId: string, itemIds: readonly string[]) {
   const open = db
     .selectFrom('resolutionTask')
@@ -51,7 +54,10 @@ export function listResolutionsToFollowUp(db: Reader, committeeId: string, itemI
     .execute()
 }
 
-/** The unanswered letters and those with these ids, the oldest first. */
+/**
+ * Lists the committee's sent oversight letters that have no answer yet, oldest first. Letters in `ids` are included
+ * even if they were answered.
+ */
 export const listLettersToFollowUp = (db: Reader, committeeId: string, ids: readonly string[]) =>
   db
     .selectFrom('oversightLetter')
@@ -89,8 +95,8 @@ export const listUnopenedMeetingFollowUps = (db: Reader, committeeId: string) =>
     .execute()
 
 /**
- * Lists the files that were copied from answers into the follow-up agenda items about one resolution or letter
- * (`sourceId`). `currentId` is the ID of the copied file, or null if the secretary has withdrawn or replaced it.
+ * Files sent in reply to a committee's resolution or letter (`sourceId`) are copied to its follow-up agenda items. This
+ * lists those copies. `currentId` is the copy's file ID, or null if the secretary has withdrawn or replaced it.
  */
 export const listCopiedAnswerFiles = (db: Reader, sourceId: string) =>
   db

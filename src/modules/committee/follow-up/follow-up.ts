@@ -47,8 +47,8 @@ const buildBackground = (lines: readonly string[], summary: string): string =>
   `${opening}${lines.join('\n').slice(0, maxBackgroundLength).toWellFormed()}\n${closing}${summary}`
 
 /**
- * Replaces the generated lines in a follow-up item's background. Text that the secretary wrote around them, or instead
- * of them, is kept.
+ * Updates the automatically generated lines in the background text of a follow-up agenda item. Anything that the
+ * secretary added around them is kept. If the secretary has replaced those lines, nothing changes.
  */
 export const replaceGeneratedBackground = (background: string | null, generated: string): string | null =>
   background?.replace(generatedLines, () => generated) ?? null
@@ -68,7 +68,8 @@ function resultText({doneOn, outcome, answeredOn}: ResolutionTaskTable, maxLengt
 
 /** Formats each task with its results. Owners with the same answer, or with no answer, share one line. */
 function taskLines(tasks: readonly ResolutionTaskTable[], meetsOn: Day, text: string): string[] {
-  // The length limit is divided among the answers, so that the last answer is not cut off.
+  // Give each task owner's answer an equal share of 6,000 characters, up to 1,500 each. Otherwise long answers could
+  // use up the space and cut off the last one.
   const maxLength = Math.min(1500, Math.ceil(6000 / tasks.filter(({outcome}) => outcome !== null).length))
   return groupResolutionTasks(tasks).flatMap(({who, what, dueOn, rows}) => {
     const due = rows.every(({doneOn}) => doneOn) ? '' : dueText(dueOn, meetsOn)

@@ -127,7 +127,8 @@ async function importMemberRow(
     return {skipped: buildFieldError('name', 'committee.import.asOutsider')}
   if (seat && seat.capacity !== capacity) return {skipped: buildFieldError('name', 'committee.import.otherSeat')}
   if (seat) {
-    // Compares only the columns that the import stores for this type of seat.
+    // The person is already a member, so report how the imported row differs from their record. Ignore columns that do
+    // not apply to this type of member. For example, `ministry` is stored only for elected members.
     const own = {
       post: way === 'person' ? post : null,
       ministry: capacity === 'elected' ? ministry : null,

@@ -103,15 +103,15 @@ const enclosureLines = ({id, enclosureGaps}: AgendaItemTable, number: string, fi
     .filter(({subjectId}) => subjectId === id)
     .map((file, at) => {
       const label = `เอกสารประกอบ ${formatEnclosureNumber({enclosureGaps}, number, at)} `
-      // An enclosure title that a user typed is written into the archived agenda, like the agenda item's title. The
-      // archive then still shows what was sent if the title is corrected later.
+      // If a user gave the attachment a title, store that title in the archived agenda, as is done for the agenda
+      // item's title. The archive then shows what members received, even if the title is edited later.
       if (file.title && !file.sealed) return markWithheld(id, label + file.title)
       return markWithheld(id, label) + markWithheld(defaultTitlePassage(file.id), '')
     })
 
 /**
- * Loads the options for showing an archived agenda to a reader of the given items: which passages are visible, and the
- * file names to fill in.
+ * Loads the options for showing an archived agenda to a user who may read only the items in `itemIds`. `may` decides
+ * which passages are visible. `fill` supplies the names of those items' attachments.
  */
 export async function loadAgendaViewOptions(db: Reader, itemIds: ReadonlySet<string>) {
   const files = (await filesOfRecords(db, agendaItemSubject, [...itemIds])).filter(({sealed}) => !sealed)
@@ -119,7 +119,8 @@ export async function loadAgendaViewOptions(db: Reader, itemIds: ReadonlySet<str
     may: (what: string) => itemIds.has(what) || what.startsWith(fileNamePassagePrefix),
     fill: Object.fromEntries(
       files.flatMap(({id, name}) => [
-        // Agendas archived before enclosures had titles use this placeholder.
+        // Older archived agendas, from before attachments had titles, contain a placeholder for the file name. Fill
+        // that placeholder too.
         [fileNamePassagePrefix + id, name],
         [defaultTitlePassage(id), fileTitleOrName({name})],
       ]),

@@ -35,8 +35,8 @@ export async function listDepartedInvitees(
   const mailed = (await listMeetingMails(db, id)).flatMap(({paper, state, accountId, recipient: name}) =>
     paper === 'invitation' && state !== 'withdrawn' && accountId !== null ? [{name, accountId}] : [],
   )
-  // People are also compared by name. For a member without an active account, the name is the only way to recognise the
-  // same person in a renewed term or among the email recipients.
+  // Find the invited people who no longer have a seat. Match by name as well as by account. A member without an active
+  // account can be recognised only by name, for example after their term is renewed.
   const gone = [...called, ...mailed].filter(
     ({name, accountId}) => !seats.some((seat) => seat.name === name || (accountId && seat.accountId === accountId)),
   )
@@ -44,10 +44,10 @@ export async function listDepartedInvitees(
 }
 
 /**
- * Builds the calendar entry that is attached to emails about a meeting. Calendar apps accept an update only if its
- * sequence number is higher than before. That number comes from the meeting's version, which does not change when a
- * member leaves. Each email that tells a former member not to attend therefore raises the number by two: one for that
- * email, and one for a new invitation that may follow.
+ * Builds the calendar entry that is attached to emails about a meeting. Calendar apps ignore an update unless its
+ * sequence number has increased. That number is based on the meeting's version, which stays the same when a member
+ * leaves the committee. So add two for each email that withdrew an invitation: one for the withdrawal, and one for a
+ * possible new invitation.
  */
 export async function buildMailCalendarEntry(db: Reader, id: string) {
   const entry = await findMeetingCalendarEntry(db, id)

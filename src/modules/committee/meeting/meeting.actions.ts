@@ -78,7 +78,10 @@ async function requireFailedMeeting(tx: Tx, id: string, committeeId: string): Pr
   return row
 }
 
-/** Puts unconfirmed minutes and the undecided items on a new agenda. */
+/**
+ * Starts a new meeting's agenda with business left from earlier meetings: minutes still to be confirmed, and deferred
+ * items.
+ */
 async function addInitialAgendaItems(tx: Tx, row: MeetingTable): Promise<void> {
   await addMinutesConfirmations(tx, row)
   await carryOverAgendaItems(tx, row, await listDeferredAgendaItems(tx.db, row.committeeId, row.heldOn))

@@ -57,9 +57,9 @@ type MeetingPageData = {
   file: FullMeetingData
   /** The meeting's minutes, or null until the meeting is over and the user may read them. */
   minutes: MinutesTable | null
-  /** Earlier minutes that items of this meeting were to confirm. */
+  /** The minutes of earlier meetings whose confirmation was on this meeting's agenda. */
   unconfirmed: readonly MinutesTable[]
-  /** Copies of secret papers that were not returned after the meeting. */
+  /** The printed copies of secret documents that members have not handed back since the meeting. */
   out: readonly UnreturnedCopy[]
   /** Links to earlier minutes that are missing from the meeting pack. */
   unsent: {text: string; href: string}[]

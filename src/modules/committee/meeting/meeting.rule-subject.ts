@@ -142,8 +142,9 @@ export const meetingRuleSubject: RuleSubject = {
         nextMeetingPlannedOn: later[0]?.heldOn ?? null,
       }
       const confirmedOn = row.confirmedOn ?? confirmed.get(row.id) ?? null
-      // In two cases Mukda cannot know whether the next meeting confirmed these minutes. Either the next meeting was
-      // itself entered from paper, or this meeting was entered from paper only after the next one had been held.
+      // Minutes are normally confirmed at the next meeting. Mukda has no record of that if the next meeting was entered
+      // from paper. The same is true if this meeting was entered from paper after the next one was held. In both cases,
+      // a missing confirmation counts as unknown.
       const isUnrecorded =
         next && (isMeetingFromPaper(next) || (isMeetingFromPaper(row) && (next.openedAt ?? '') <= row.recordedAt))
       const confirmation = confirmedOn === null && isUnrecorded ? {} : {minutesConfirmedOn: confirmedOn}

@@ -240,8 +240,8 @@ export const findLastHeldMeeting = (db: Reader, committeeId: string, day: string
     .executeTakeFirst()
 
 /**
- * Finds the committee's next meeting that has not begun. If the given meeting was held, meetings with an earlier date
- * are skipped, because they are only waiting to be entered.
+ * Finds the committee's next meeting that has not begun. If the given meeting was held, unstarted meetings dated before
+ * it are skipped. Those are past meetings whose proceedings have not been entered yet.
  */
 export const findNextMeeting = (
   db: Reader,

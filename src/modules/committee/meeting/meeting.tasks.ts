@@ -41,8 +41,8 @@ export const meetingTasks: ReadTasks = async ({db, clock}, {ability, actor}) => 
     const reply = replies.find(({memberId}) => memberId === own?.id)
     const needsReply = own?.counts && row.state === 'called' && !reply
     const coming = reply && reply.answer !== 'attends' ? 'declined' : 'next'
-    // The meeting's version number is used to tell one rescheduling from the next, even if the meeting moves by only an
-    // hour. This works because, once the notice is sent, only a postponement or a correction increments the version.
+    // `latest` must change whenever the meeting is rescheduled, even by only an hour, so it uses the row's version
+    // number. After the meeting notice is sent, only a postponement or a correction increments that number.
     const latest = String(row.version).padStart(6, '0')
     tasks.push({
       label: {key: `meeting.tile.${needsReply ? 'answer' : coming}`},

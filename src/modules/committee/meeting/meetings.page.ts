@@ -41,7 +41,10 @@ const buildMeetingRow = (row: MeetingListRow, t: Translate) => ({
   badge: cachedBadges(t, row.state, () => meetingBadge(row, t)),
 })
 
-/** The coming meetings, followed by all meetings of the chosen committee and year, the latest first. */
+/**
+ * Builds the page that lists meetings. Upcoming meetings come first, followed by all meetings of the chosen committee
+ * and year, latest first.
+ */
 export function meetingsPage(
   {asked: params, rows, more, next, committees, years}: MeetingsPageData,
   reader: PageReaderWithActor,

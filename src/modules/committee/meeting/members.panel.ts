@@ -31,8 +31,8 @@ export const meetingMemberPanels: PanelLoader = async (deps, caller, {subject, i
 }
 
 /**
- * Builds the panel of the user's own declarations of interest. Items appear only by number, because a recused member
- * may no longer read them.
+ * Builds the panel that lists the conflicts of interest that the user has declared for this meeting. It shows only the
+ * agenda items' numbers, because a recused member may no longer read those items.
  */
 async function declarationPanels({db}: Deps, {actor}: Caller, row: MeetingRow, t: Translate): Promise<Panel[]> {
   const places = await listAgendaItemPositions(db, row.id)

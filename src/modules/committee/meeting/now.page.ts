@@ -26,7 +26,10 @@ export function describeItemOutcome(
   return hasVoteCount(found) ? formatVoteCount(found, t) : t(`resolution.outcome.${found.way}`)
 }
 
-/** Returns the path of the minutes that this item resolved to confirm, if their confirmation is not recorded yet. */
+/**
+ * An agenda item can ask the meeting to confirm an earlier meeting's minutes. If that resolution passed but the minutes
+ * are not yet marked as confirmed, returns their path. Otherwise returns null.
+ */
 export function findPendingMinutesConfirmationPath(
   {resolutions}: Pick<LiveMeeting, 'resolutions'>,
   {id, sourceId}: AgendaItemTable,

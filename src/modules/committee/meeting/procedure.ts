@@ -8,7 +8,7 @@
 const requiredQuorum = (members: number, {recalled = false} = {}): number => Math.ceil(members / (recalled ? 3 : 2))
 
 export type QuorumInput = {
-  /** All members, without secretaries. */
+  /** The IDs of all committee members, whether present or not. Secretaries are not included. */
   members: readonly string[]
   /** Everybody in the room at this moment. */
   present: ReadonlySet<string>

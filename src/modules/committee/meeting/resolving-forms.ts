@@ -24,8 +24,8 @@ async function completionForm(db: Reader, meeting: HeldMeeting, fact: string): P
 }
 
 /**
- * Finds the next step towards confirming the minutes. For a draft that is the page of the minutes, which has the button
- * to send them.
+ * Returns the link to the next step in getting a meeting's minutes confirmed. Draft minutes link to their own page,
+ * which has the button for sending them.
  */
 async function confirmationForm(db: Reader, meeting: HeldMeeting): Promise<FormToFixBreach> {
   const {id, minutesState} = meeting

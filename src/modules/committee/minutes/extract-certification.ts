@@ -14,17 +14,21 @@ import type {AgendaItemTable} from '../tables.ts'
 import {minutesExtractPath} from './minutes.paper.ts'
 
 /**
- * An extract of the minutes that is to be certified. `partyId` is the party whom the user has chosen as the accused.
+ * An extract of the minutes about one agenda item, to be certified. A disciplinary item may concern several people, and
+ * `partyId` is the one whom the user has picked as the accused.
  */
 type Extract = {item: AgendaItemTable; committeeName: string; resolution: string[]; partyId: string | undefined}
 
-/** Returns the case that an extract names, who certifies it, and notes on what prevents its certification. */
+/**
+ * Loads the details for certifying an extract of the minutes as a true copy. Returns the case that it concerns, the
+ * certifying person, and any obstacles, such as an unfilled blank in the resolution.
+ */
 export async function loadExtractCertification(db: Reader, extract: Extract, {ability, today, t}: PageViewerContext) {
   const {item, committeeName, resolution, partyId} = extract
   const parties = await listAgendaItemParties(db, [item.id])
-  // The title of a disciplinary agenda item does not name the accused, so the name is taken from the people whom the
-  // item concerns. That list can contain several accused people and also excluded committee members, so the user may
-  // have to choose one.
+  // An extract of the minutes on a disciplinary item must name the accused, but the item's title does not. The name
+  // comes from the item's list of concerned people instead. That list can hold several accused and also excluded
+  // committee members, so the user may have to choose.
   const candidates = isDisciplinaryPenaltyItem(item) && can(ability, 'edit', agendaItemSubject, item) ? parties : []
   const accused = candidates.length === 1 ? candidates[0] : candidates.find(({id}) => id === partyId)
   const obstacles = [

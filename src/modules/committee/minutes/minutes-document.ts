@@ -88,7 +88,8 @@ function describeProceedings(file: FullMeetingData, guests: string | null) {
   }
   const hour = (at: string | null) => (at && wasRecordedLiveAtMeeting(row, at) ? formatOfficialTime(at) : unrecorded)
   const taken = sortByDiscussionOrder(items)
-  // If the items were entered on a later day, their timestamps do not show the order in which they were discussed.
+  // Use the timestamps to detect whether the agenda items were discussed out of order. Skip this for a meeting that was
+  // entered on a later day, because its timestamps do not show the order of discussion.
   const isReordered =
     row.hours !== 'typed-later' && items.filter(({openedAt}) => openedAt).some((item, at) => item !== taken[at])
   return {

@@ -90,8 +90,9 @@ export const minutesCompletionFields = {
 }
 
 /**
- * Records when the minutes were completed, and begins them if necessary. The date is no part of their text, so it can
- * be corrected after the confirmation. @throws Refusal forbidden; conflict; invalid at `completedOn`
+ * Records the date on which a meeting's minutes were completed, creating the minutes if none exist. The date is not
+ * part of their text, so it can still be corrected after they are confirmed.
+ * @throws Refusal forbidden; conflict; invalid at `completedOn`
  */
 export async function recordMinutesCompletion(
   tx: Tx,

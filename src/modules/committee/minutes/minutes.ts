@@ -1,4 +1,5 @@
-// รายงานการประชุม: minutes are drawn from the meeting's records, sent to the members and confirmed at a later meeting.
+// Meeting minutes (รายงานการประชุม). They are generated from the meeting's records, sent to the members, and confirmed
+// at a later meeting.
 import {meetingPath} from '../meeting/meeting.ts'
 import type {MinutesTable} from '../tables.ts'
 

@@ -7,7 +7,10 @@ import type {MinutesTable} from '../tables.ts'
 import {buildFullMinutes} from './minutes.actions.ts'
 import {readMinutesDocument} from './minutes-document.ts'
 
-/** Matches the event types that change the text of minutes. Downloads, letters and answers to tasks do not. */
+/**
+ * Matches the types of events after which a meeting's minutes may read differently, such as a correction or a recusal.
+ * Events for downloads, letters and answers to tasks are not matched, because they leave the minutes unchanged.
+ */
 const textChangingEventPattern =
   /^committee\.[\w-]+\.(changed|edited|noted|recus.+|corrected|dissent.+|task-(given|corrected|removed))$/
 
@@ -30,7 +33,8 @@ export const refreshSentMinutes =
       const parts = sent.parts.map((part) => ({...part, items: part.items.map((item) => changed(item.itemId) ?? item)}))
       const was = (verb: string) => idsOf(verb).includes(minutes.meetingId)
       const {absent} = was('answered') ? now : sent
-      // A corrected meeting record rebuilds the whole text, because attendance affects every item.
+      // If the meeting's own details, such as attendance, were corrected, regenerate the whole minutes, because
+      // attendance affects every agenda item. Otherwise replace only the changed parts.
       const document = JSON.stringify(
         was('record-corrected') ? {...now, title: sent.title} : {...sent, number: now.number, absent, parts},
       )

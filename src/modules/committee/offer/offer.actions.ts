@@ -164,8 +164,8 @@ export async function addOfferToAgenda(
     background: [background, offer.note].filter((each) => each !== null).join('\n\n') || null,
     proposal,
     secrecy,
-    // The agenda item normally refers back to the proposed record, so that the record's page can show the resolution.
-    // An item proposed by a member has no such record.
+    // Link the agenda item to the record that it is about, so that the record's page can show the resolution. Skip this
+    // for a committee member's own proposal, which is not about another record.
     ...(subject !== proposalSubject && {sourceSubject: subject, sourceId: subjectId}),
   }
   const itemId = await putOnAgenda(tx, meeting, matter, parseConcernedPeople(offer))

@@ -1,4 +1,5 @@
-// Shows on a record's page what committees decided about it, and on a meeting's page the offers waiting for an agenda.
+// Two panels about proposed agenda items. A record's page shows what committees decided about that record. A meeting's
+// page shows the proposals that are not yet on an agenda.
 import {type Ability, type Caller, can, type Deps, type Translate, translator} from '#core'
 import {findDraftOrderForResolution} from '#modules/personnel'
 import type {ReadTasks} from '#services/tasks'
@@ -97,7 +98,10 @@ function describeOffer(
   }
 }
 
-/** Builds the panel that counts the offers waiting for an agenda, for the secretary of a meeting that is not over. */
+/**
+ * Builds a panel with the number of proposed items that are not yet on an agenda. Only the meeting's secretary sees it,
+ * and only until the meeting is over.
+ */
 async function waitingPanel({db, clock}: Deps, caller: Caller, meetingId: string, t: Translate): Promise<Panel[]> {
   const meeting = await visibleMeeting(db, caller.ability, meetingId)
   if (!meeting || isMeetingOver(meeting) || !can(caller.ability, 'edit', meetingSubject, meeting)) return []

@@ -31,7 +31,10 @@ import {
 import {committeesOfProvince, type OfferRow} from './offer.store.ts'
 import {getAgendaProposalKinds, offerPath, offersPath, parseConcernedPeople} from './offer.ts'
 
-/** `/meetings/offers`: matters that wait for the secretary to put them on an agenda. */
+/**
+ * Builds the page `/meetings/offers`, which lists the proposed agenda items that the secretary has not yet put on an
+ * agenda.
+ */
 function offersPage(
   rows: readonly OfferRow[],
   kinds: ReadonlyMap<string, AgendaProposalKind>,
@@ -219,8 +222,9 @@ function secretaryForms(router: Routes, deps: Deps): void {
 }
 
 /**
- * Returns the offer if it is still waiting.
- * @throws Refusal conflict: a rejected form is being shown again, and someone has dealt with the offer meanwhile
+ * Returns the proposed agenda item (offer), which must still be waiting for a decision.
+ * @throws Refusal conflict if someone dealt with it in the meantime, which can happen when a form is shown again after
+ * an error
  */
 function requireWaitingOffer(offer: OfferRow | undefined): OfferRow {
   if (!offer) throw conflict('offer.problem.dealtWith')
@@ -231,7 +235,7 @@ const recordPath = (deps: Deps, {subject, subjectId}: {subject: string; subjectI
   recordKinds(deps).get(subject)?.href?.(subjectId) ?? '/'
 
 /**
- * Lists the offers that wait for the current user as secretary.
+ * Lists the proposed agenda items that await the user's decision as a committee's secretary.
  * @throws Refusal not-found: the user is not a committee's secretary
  */
 function loadSecretaryOffers({state: {caller}}: Ctx, {db, clock}: Deps): Promise<OfferRow[]> {

@@ -39,11 +39,11 @@ const waitingOffersQuery = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}
   selectOffersWithCommittee(db).where('agendaOffer.state', '=', 'waiting').where(rows).orderBy('agendaOffer.id'),
 )
 
-/** Lists the waiting offers that the user may put on an agenda, oldest first. */
+/** Lists the proposed agenda items that are still waiting and that the user may add to a meeting, oldest first. */
 export const listPendingAgendaOffers = (db: Reader, ability: Ability): Promise<OfferRow[]> =>
   waitingOffersQuery(db, {rows: visible(ability, 'place', 'AgendaOffer', 'agendaOffer')})
 
-/** All offers of these records, the latest first. */
+/** Lists all proposals to put these records on a committee's agenda, latest first. */
 export const listAgendaProposalsForRecords = (
   db: Reader,
   subject: string,
@@ -78,7 +78,10 @@ export const listAgendaItemsOfRecord = (db: Reader, ability: Ability, subject: s
 
 export type AgendaItemOfRecord = Awaited<ReturnType<typeof listAgendaItemsOfRecord>>[number]
 
-/** The open committees of a unit's province, to which its records can be offered. */
+/**
+ * Lists the active committees in a unit's province. The unit's records can be proposed as agenda items to these
+ * committees.
+ */
 export const committeesOfProvince = async (db: Reader, unitId: string) =>
   db
     .selectFrom('committee')
@@ -90,7 +93,7 @@ export const committeesOfProvince = async (db: Reader, unitId: string) =>
     .orderBy('committee.id')
     .execute()
 
-/** The records among these that are on an agenda of the committee and still undecided. */
+/** Returns those of `subjectIds` whose records are on one of the committee's agendas and have not been decided yet. */
 export const listRecordsAwaitingCommitteeDecision = (db: Reader, committeeId: string, subjectIds: readonly string[]) =>
   db
     .selectFrom('agendaItem')

@@ -19,6 +19,8 @@ export const agendaOfferStatusTones = {
 export const parseConcernedPeople = ({concerned}: Pick<ProposedAgendaItemTable, 'concerned'>): AffectedPerson[] =>
   readJson(concerned)
 
-/** The kinds of record that can be put before a committee, by the name of their subject. */
+/**
+ * Collects from all modules the record types that can be proposed for a committee's agenda, keyed by record type name.
+ */
 export const getAgendaProposalKinds = (modules: readonly Module[]): Map<string, AgendaProposalKind> =>
   new Map(modules.flatMap(({offers = {}}) => Object.entries(offers)))

@@ -75,7 +75,8 @@ async function proposalsPage(db: Reader, committee: CommitteeTable, reader: Page
     if (!isOwn && !editable.includes(offer)) continue
     const item = await describeCurrentItem(db, offer, reader)
     const {id, state} = offer
-    // Hide the proposal from a secretary who is recused from its agenda item.
+    // The proposal is on an agenda, but this secretary is recused from that agenda item and cannot read it. Hide the
+    // proposal from them too.
     if (!isOwn && state === 'placed' && !item) continue
     const withdrawal = {
       action: `${path}/${id}/withdrawal`,

@@ -27,7 +27,10 @@ export const listMemberProposals = (db: Reader, committeeId: string): Promise<Pr
     .orderBy('id', 'desc')
     .execute()
 
-/** Lists a member's placed or rejected proposals whose outcome the member has not acknowledged yet. */
+/**
+ * Lists the agenda items that a committee member proposed and that have been accepted or rejected. Only outcomes that
+ * the member has not acknowledged yet are included.
+ */
 export const listUnseenProposalOutcomes = cachedQuery((db: Reader, {accountId}: {accountId: string}) =>
   db
     .selectFrom('agendaOffer')

@@ -1,5 +1,5 @@
-// An agenda item that a member proposes. It is stored as an offer with no source record, so its `subjectId` is its own
-// ID.
+// An agenda item that a committee member proposes. Other proposed items use `subjectId` to point to the record that
+// they are about. A member's proposal has no such record, so it stores its own ID there.
 import {committeePath} from '../committee/committee.ts'
 
 export const proposalSubject = 'MemberProposal'

@@ -1,11 +1,14 @@
-// When a personnel order becomes secret after it was proposed to a committee, its offer and agenda items become secret
-// too.
+// A personnel order may be marked secret after it was proposed for a committee's agenda. This makes that proposal
+// (offer) and its agenda items secret too.
 import type {RecordedEvent, Tx} from '#core'
 import {listNonSecretOffersOfSecretOrders} from './offer.store.ts'
 import {makeMatterSecret} from './source.actions.ts'
 import {listOfferedMatters} from './source.store.ts'
 
-/** Makes the offers and agenda items of secret orders secret. Pass null as `orderIds` to check all orders. */
+/**
+ * If a personnel order is secret, marks the proposed and scheduled agenda items about it as secret too. Pass null as
+ * `orderIds` to check all orders.
+ */
 export async function propagateOrderSecrecy(tx: Tx, orderIds: string[] | null): Promise<void> {
   for (const {subject, subjectId} of await listNonSecretOffersOfSecretOrders(tx.db, orderIds))
     for (const matter of await listOfferedMatters(tx.db, subject, [subjectId])) await makeMatterSecret(tx, matter)

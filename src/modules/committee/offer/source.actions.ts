@@ -32,9 +32,9 @@ export async function proposeSecretAgendaItem(
 }
 
 /**
- * A committee member or secretary who could see a case that was submitted to the committee. `keeps` is true for a
- * secretary. `out` is the time at which the person's current recusal was recorded, if there is one. `back` lists the
- * recording times of earlier recusals that have since been lifted.
+ * A committee member or secretary who could see a case submitted to the committee. `keeps` is true for a secretary.
+ * `out` is when the person's current recusal was recorded, or null if they are not recused. `back` holds the same
+ * timestamp for each recusal that has since been lifted.
  */
 export type CommitteePersonWithCaseAccess = RecusablePerson & {keeps: boolean; out: string | null; back: string[]}
 
@@ -70,7 +70,10 @@ function mergeNewParties(known: readonly AffectedPerson[], people: readonly Affe
   return all.length > known.length ? all : null
 }
 
-/** Adds people as parties to an undecided matter, so that they and their relatives are recused. */
+/**
+ * Records that these people are personally involved in a matter that a committee has not decided yet. They and their
+ * relatives are then excluded (recused) from its discussion.
+ */
 export async function addMatterParties(
   tx: Tx,
   matter: MatterProposedForAgenda,
@@ -89,7 +92,10 @@ export async function addMatterParties(
   }
 }
 
-/** Makes an offer and its agenda items secret, which encrypts their attachments. */
+/**
+ * Marks a proposal to a committee as secret, together with the agenda items created from it. This also causes their
+ * attachments to be encrypted.
+ */
 export async function makeMatterSecret(tx: Tx, {offer, items: placed, strays}: MatterProposedForAgenda): Promise<void> {
   if (offer.secrecy === 'open')
     await agendaOffers.change(tx, offer, {secrecy: 'secret'}, 'made-secret', {subject: offer.subject})
@@ -99,7 +105,10 @@ export async function makeMatterSecret(tx: Tx, {offer, items: placed, strays}: M
   }
 }
 
-/** Withdraws a matter that no longer needs a decision, from the secretary's queue or from the agenda. */
+/**
+ * Withdraws a matter that was proposed to a committee but no longer needs a decision. It leaves the secretary's queue
+ * of proposals, or the agenda if it is already waiting there.
+ */
 export async function withdrawOfferedMatter(tx: Tx, matter: MatterProposedForAgenda): Promise<void> {
   const {offer} = matter
   if (offer.state === 'waiting')

@@ -1,5 +1,5 @@
-// Queries for the progress of another module's matters in a committee. The calling module decides who may see the
-// results.
+// Queries that let another module track a record that it proposed for a committee's agenda. They check no permissions,
+// so the calling module must decide who may see the results.
 import {type Ability, type Reader, visible} from '#core'
 import type {Day} from '#thai'
 
@@ -33,8 +33,9 @@ export async function listOfferedMatters(db: Reader, subject: string, ids: reado
       .orderBy('agendaItem.id')
       .execute(),
   ])
-  // Undoing a mistaken carry-over leaves a withdrawn item on the later agenda. Such a stray item is listed apart,
-  // because it would otherwise look as if the whole case had been withdrawn from the committee.
+  // If an item was carried over to a later meeting by mistake, undoing that leaves a withdrawn item on the later
+  // agenda. Return such items separately, as `strays`. Otherwise the whole case would appear to have been withdrawn
+  // from the committee.
   const isStray = ({id, state, carriedFrom}: (typeof items)[number]) =>
     state === 'withdrawn' && carriedFrom === null && !offers.some(({itemId}) => itemId === id)
   return offers.map((offer) => {
@@ -45,7 +46,10 @@ export async function listOfferedMatters(db: Reader, subject: string, ids: reado
 
 export type MatterProposedForAgenda = Awaited<ReturnType<typeof listOfferedMatters>>[number]
 
-/** Finds an agenda item that the user may read, but only from the invitation until the end of its meeting. */
+/**
+ * Finds an agenda item that the user may read. Returns undefined unless the meeting's invitation has been sent and the
+ * meeting is not yet over.
+ */
 export const findItemOfPendingMeeting = (db: Reader, ability: Ability, subject: string, id: string, today: Day) =>
   itemsWithMeeting(db, subject)
     .where('agendaItem.id', '=', id)

@@ -22,7 +22,10 @@ async function findSignerChanges(db: Reader, letterId: string): Promise<string |
   return null
 }
 
-/** Returns a sent letter with the addressee and signer's changes from its archived document. */
+/**
+ * Adds a `document` property to a sent oversight letter, read from the letter's archived copy. It holds the addressee
+ * and any changes that the signer made by hand.
+ */
 export async function addArchivedLetterDetails<Letter extends {id: string}>(
   db: Reader,
   letter: Letter,

@@ -121,7 +121,10 @@ export function oversightLetterRoutes(router: Routes, deps: Deps): void {
 
 const isSent = (letter: OversightLetterTable | null): boolean => letter !== null && !isDraftLetter(letter)
 
-/** A signed letter needs both number and date, and a sent letter cannot become a draft again. */
+/**
+ * Requires a letter's number and date unless it is still a draft. It stops being a draft once it has a number, date,
+ * scan or signer's changes. A letter that was already sent always needs both.
+ */
 function checkNumberAndDate(
   {letter, scan, signerChanges}: Partial<OversightLetterInput> & SignedOriginalScanInput,
   sentOn: Day | null | undefined,

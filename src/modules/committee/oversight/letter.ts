@@ -19,7 +19,10 @@ export const letterPrintPath = (letter: Pick<OversightLetterTable, 'id' | 'proje
 
 export const letterDocumentKind = 'oversight-letter'
 
-/** `document` is null for a letter that was written outside the program and never archived. */
+/**
+ * The addressee and the signer's changes from a letter's archived copy. `document` is null if the letter was written
+ * outside Mukda and never archived.
+ */
 export type LetterDocument = {document: {to: string; signerChanges: string | null} | null}
 
 export type LetterWithDocument = OversightLetterTable & LetterDocument

@@ -88,7 +88,10 @@ export function planPage(
   }
 }
 
-/** The projects on which something is left to do. */
+/**
+ * Builds links to the monitored projects that have outstanding work: a site visit's finding that must be reported, or a
+ * letter that awaits an answer.
+ */
 export const listUnfinishedProjects = (
   {projects, visits, letters}: Pick<OversightPlan, 'projects' | 'visits' | 'letters'>,
   t: Translate,

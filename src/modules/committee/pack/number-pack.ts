@@ -55,8 +55,8 @@ async function nextHistory(stored: SectionRevision[], pack: MeetingPack): Promis
     }))
     return appendChangedSections(await appendChangedSections([], {...pack, items: withoutMinutes}), pack)
   }
-  // If the agenda changed before the pages of the pack's first edition were numbered, the page numbers of the last
-  // draft are treated as edition 1. That draft is the only version that anybody can have printed.
+  // The agenda may have changed before edition 1 of the meeting pack got its page numbers. In that case, treat the last
+  // draft's page numbers as edition 1, because that draft is all that anyone could have printed.
   return appendChangedSections(pack.edition > 1 ? stored.map((each) => ({...each, edition: 1})) : [], pack)
 }
 

@@ -71,8 +71,8 @@ function changesSince(
   const replaced = changed.map(({id, labels}) => labels.slice(0, pagesThen(id)))
   const inserted = changed.map(({id, labels}) => labels.slice(pagesThen(id)))
   const removed = [...then].map(([id, {labels}]) => labels.slice(now.get(id)?.labels.length))
-  // The list of changes names every section that is withheld from this user, not only newly withheld ones, because
-  // Mukda does not record which sections the user received in the earlier edition.
+  // List the pages of every section that this user may not read, even if it was already withheld before. Mukda does not
+  // record which sections the user received in the earlier edition, so it cannot tell what is newly withheld.
   const absent = sections.map(({id, isAbsent}) => (isAbsent && now.get(id)?.labels) || [])
   const blocks: PdfParagraph[] = [
     {style: 'heading', text: thai('pack.paper.sheet.title')},

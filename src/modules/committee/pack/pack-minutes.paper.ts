@@ -12,8 +12,8 @@ import type {AgendaItemTable} from '../tables.ts'
 export type PackItemVisibility = {item: AgendaItemTable; number: string; leftOut: 'withheld' | 'apart' | null}
 
 /**
- * The earlier minutes in a pack, with the agenda items of that earlier meeting. An item `isRestricted` if it is secret
- * or someone was recused from it.
+ * The minutes and agenda items of an earlier meeting, for inclusion in a meeting pack. `isRestricted` marks an item
+ * that is secret or from which someone was recused.
  */
 export type PackMinutes = {document: MinutesDocument; items: (PackItemVisibility & {isRestricted: boolean})[]}
 

@@ -66,7 +66,10 @@ export const listEmbeddedEnclosures = ({items}: MeetingPack): PackEnclosure[] =>
     leftOut ? [] : enclosures.filter(({way}) => way === 'joined' || way === 'attached'),
   )
 
-/** Lists the agenda items in this reader's pack, including the items of the earlier minutes. */
+/**
+ * Lists the agenda items that appear in one user's copy of the meeting papers (the pack). If the pack contains an
+ * earlier meeting's minutes, the items shown in those minutes count too.
+ */
 export const listIncludedPackItems = ({items}: MeetingPack) =>
   items
     .flatMap((each): PackItemVisibility[] => (each.leftOut ? [] : [each, ...(each.minutes?.items ?? [])]))

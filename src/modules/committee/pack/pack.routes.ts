@@ -75,7 +75,8 @@ async function makePack(deps: Deps, order: PackRequest, progress = (_done: numbe
 }
 
 /**
- * Assembles a pack's PDF. Packs are queued and assembled one at a time, so that only one pack's files are in memory.
+ * Combines a meeting's documents (its pack) into one PDF. Calls are queued and run one at a time, so that only one
+ * pack's files are in memory.
  */
 async function assemblePack(
   read: () => ReturnType<typeof loadBookWithFiles>,

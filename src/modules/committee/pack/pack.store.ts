@@ -9,8 +9,8 @@ declare module '#core' {
 }
 
 /**
- * A revision of a pack's section, with one row for each edition in which the section changed. Edition 0 is the latest
- * draft. `labels` holds page numbers separated by spaces.
+ * One version of a section in a meeting's bundle of papers (the pack). A section gets a row for each edition of the
+ * pack in which it changed. Edition 0 is the latest draft. `labels` holds the page numbers, separated by spaces.
  */
 type PackSectionTable = Omit<SectionRevision, 'labels'> & {id: string; meetingId: string; labels: string}
 

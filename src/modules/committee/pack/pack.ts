@@ -12,7 +12,10 @@ export const packPageNumberingJobName = 'committee.number-pack'
 export const findMeetingIdOfMinutesToConfirm = ({sourceSubject, sourceId, state}: AgendaItemTable): string | null =>
   sourceSubject === meetingSubject && state !== 'withdrawn' ? sourceId : null
 
-/** Returns the section ID of one part of the minutes that an item confirms. The minutes can span several sections. */
+/**
+ * An agenda item that confirms an earlier meeting's minutes includes them in the meeting pack, possibly as several
+ * sections. Returns the ID of one of those sections.
+ */
 export const minutesSectionId = (itemId: string, part: string): string => `minutes-${itemId}/${part}`
 
 /** The size limit of a pack, which is built in memory. Enclosures that would exceed the limit are only listed. */

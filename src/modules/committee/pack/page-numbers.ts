@@ -42,10 +42,9 @@ function labelBetween(before: string, after: string | undefined): string {
 }
 
 /**
- * Assigns page labels to the sections of a meeting pack, without changing any label that was assigned before. `pages`
- * gives each section's page count, in order. `reserved` gives the labels that each section has had so far. A section
- * that has grown gets more labels, and one that has shrunk uses only its first ones. A new section is placed after the
- * section that precedes it in `pages`.
+ * Assigns page labels (such as 5 or 5ก) to the sections of a meeting pack, without changing labels assigned earlier.
+ * `reserved` holds each section's earlier labels, and `pages` its current page count, in pack order. A longer section
+ * gets extra labels, and a shorter one uses only its first ones. A new section goes after the one before it in `pages`.
  */
 export function reservePageLabels(reserved: ReadonlyMap<string, string[]>, pages: ReadonlyMap<string, number>) {
   const book = [...reserved].map(([id, labels]) => ({id, labels: [...labels]}))
@@ -56,8 +55,9 @@ export function reservePageLabels(reserved: ReadonlyMap<string, string[]>, pages
   for (const [id, count] of pages) {
     const section = book.find((each) => each.id === id) ?? {id, labels: [] as string[]}
     if (!reserved.has(id)) {
-      // Places the new section after any inserted pages that have since been removed, because this gives simpler
-      // labels. For example, if page 5ก was removed, the new page becomes 5ข instead of 5/1.
+      // Pages added to an already numbered pack get labels with Thai letters, such as 5ก and 5ข (like 5a and 5b). Put
+      // the new section after any such pages that were later removed, to keep its labels simple. If 5ก was removed, the
+      // new page then becomes 5ข instead of 5/1.
       while (isRemovedInsert(book[at + 1])) at += 1
       book.splice(at + 1, 0, section)
     }
@@ -70,10 +70,16 @@ export function reservePageLabels(reserved: ReadonlyMap<string, string[]>, pages
   return new Map(book.map(({id, labels}) => [id, labels]))
 }
 
-/** The state of a pack's section from the given edition onwards. A removed section has no `labels`. */
+/**
+ * One version of a section in a meeting pack, valid from the pack's edition `edition` onwards. `labels` are its printed
+ * page numbers, and are empty if the section was removed.
+ */
 export type SectionRevision = {sectionId: string; labels: string[]; fingerprint: string; edition: number}
 
-/** Returns each section's revision as of an edition, by default the latest. `history` must be sorted oldest first. */
+/**
+ * Returns the version of each section that appears in a given edition of a meeting's document pack. The default is the
+ * latest edition. `history` must be sorted oldest first.
+ */
 export const sectionsAtEdition = (history: readonly SectionRevision[], edition = Number.POSITIVE_INFINITY) =>
   new Map(history.filter((each) => each.edition <= edition).map((each) => [each.sectionId, each]))
 

@@ -165,8 +165,8 @@ async function loadCarriedOverContent(
   for (const {earlier, label, isShared} of deferrals) {
     if (!isShared || !earlier.discussion) continue
     const leftOut = await loadOmissionCheck(deps, order, earlier.meetingId, [])
-    // The discussion notes from an earlier meeting are printed within the current item's pages. They are covered by
-    // that item's numbered copy, so the earlier item is not treated as secret here.
+    // Ignore the earlier agenda item's secrecy level here. Its discussion notes are printed on the current item's
+    // pages, so the numbered copy issued for the current item covers them too.
     notes.push({label, text: earlier.discussion, isWithheld: leftOut({...earlier, secrecy: 'open'}) !== null})
   }
   return {from: last.from, notes, questions: await listCarriedOverQuestions(deps.db, item)}

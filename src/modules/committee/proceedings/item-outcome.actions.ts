@@ -69,9 +69,9 @@ export async function recordItemOutcome(tx: Tx, deps: Deps, change: ItemChange):
 }
 
 /**
- * Returns the status that an agenda item gets for the submitted outcome. Announcements and confirmations of minutes
- * that the meeting skipped keep the status `waiting` instead of being deferred. The same happens when a meeting that is
- * recorded live ends.
+ * Maps the outcome entered for an agenda item to the item's new status. A skipped item is normally deferred. Skipped
+ * announcements and confirmations of minutes stay `waiting` instead, just as they do at the end of a meeting that is
+ * recorded live.
  */
 function stateForOutcome({item, statement: {outcome}}: ItemChange): ItemState {
   if (hasResolution(outcome)) return 'decided'
@@ -134,9 +134,9 @@ async function recordRecusals(tx: Tx, {item, recused, participants, before, reas
   }
   for (const {id, name} of participants)
     for (const recusal of recorded.filter(({memberId}) => memberId === id)) {
-      // The form says that a recused member took part. If Mukda had detected the conflict of interest from the
-      // personnel records, the recusal is deleted instead of lifted. Lifting would mean that the member was allowed to
-      // take part, whereas the participation must be reported as a breach.
+      // The form says that a recused member took part, so the recusal must go. It is normally marked as lifted, meaning
+      // that the member was allowed to take part. If Mukda found the conflict of interest in the personnel records, it
+      // is deleted instead, so that the participation is reported as a breach.
       if (recusal.way === 'found') await recusals.remove(tx, recusal, 'recusal-lifted', named(name))
       else await recusals.change(tx, recusal, {liftedAt: tx.now}, 'recusal-lifted', named(name))
       hasChanged = true
@@ -146,7 +146,10 @@ async function recordRecusals(tx: Tx, {item, recused, participants, before, reas
   await invalidateAllAbilities(tx)
 }
 
-/** Stores the secret ballots that let challenged members stay. A corrected ballot replaces the recorded one. */
+/**
+ * Stores the secret ballots in which the committee let a member take part in an item despite a challenge to their
+ * impartiality. A corrected ballot replaces the recorded one.
+ */
 async function recordChallenges(tx: Tx, {item, challenges, before, reason}: ItemChange): Promise<void> {
   const named = (memberId: string) => ({
     unitId: item.unitId,

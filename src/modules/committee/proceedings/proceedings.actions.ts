@@ -93,9 +93,9 @@ export async function recordProceedings(
 }
 
 /**
- * Saves the attendance of each agenda item that is hidden from the secretary. Such an item is not on the form, and its
- * attendance may so far have been derived from members' arrival and departure times. Saving the form replaces those
- * times, which would change that attendance.
+ * Stores who attended each agenda item that the secretary may not see, before the proceedings form is saved. Until now,
+ * that attendance may have been derived from the members' arrival and departure times. The form overwrites those times
+ * but does not include the hidden items, so their attendance would otherwise change.
  */
 async function freezeHiddenItemAttendance(
   tx: Tx,

@@ -93,7 +93,10 @@ const itemPart = (members: readonly Seat[]) => ({
   presider: presiderField(members, 'itemPresider'),
 })
 
-/** The reasons why an attending member took no part in an item: out of the room, or one of the grounds for recusal. */
+/**
+ * The reasons why a member who attended the meeting did not take part in an agenda item. `out` means that they had left
+ * the room. The other values are grounds for recusal.
+ */
 const reasonsAway = ['out', ...recusalGrounds] as const
 
 const awayPart = (name: string) => ({

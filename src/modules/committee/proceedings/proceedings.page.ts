@@ -66,7 +66,8 @@ function buildItemRow(proceedings: Proceedings, form: FormModel, item: AgendaIte
     href: agendaItemPath(item),
     penalty: isDisciplinaryPenaltyItem(item) ? row.penalty : null,
     corrected: !isDecided && awaitingConfirmation.includes(item.sourceId ?? '') ? row.corrected : null,
-    // The lists of recusal grounds need no search box, and one for each member at each item would slow the page.
+    // Turn off the search box in the drop-downs for recusal grounds. It is not needed, and one box for every member at
+    // every agenda item would slow the page.
     away: away.map((each) => ({...each, searchable: false})),
     challenges: challenges.map((each) => ({
       ...each,

@@ -1,4 +1,5 @@
-// The values with which the page of the proceedings opens: what is recorded, and Mukda's proposals for the rest.
+// Builds the initial values of the form for a meeting's proceedings. Fields show what has already been recorded, or
+// else a suggested value.
 import {hash} from 'node:crypto'
 import {translator} from '#core'
 import {pluckIds, readJson} from '#lib'
@@ -27,7 +28,7 @@ export type ProceedingsFormValues = ProceedingsDraft['values']
 
 const clockTime = (instant: string): string => bangkokDateTime(instant).slice(11)
 
-/** The values of one row of the form, under the names of its fields. */
+/** Converts the values of one form row to strings, keyed by the full field names of the row `key`. */
 const rowValues = (
   key: string,
   values: Record<string, string | number | string[] | null | undefined>,
@@ -52,8 +53,8 @@ const meetingPresiderId = (proceedings: Proceedings) =>
     : chosenPresiderId(findPresiderAtMeetingStart(proceedings))
 
 /**
- * Returns the form values of the meeting itself. A time that was recorded on a day other than the meeting's is left
- * blank.
+ * Returns the form values for the meeting as a whole, such as its times, place and presider. A start or end time is
+ * left blank if it was recorded on another day, because it then shows only when the data was entered.
  */
 function meetingValues(proceedings: Proceedings): ProceedingsFormValues {
   const {row, minutes} = proceedings

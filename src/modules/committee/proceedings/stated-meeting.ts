@@ -49,8 +49,8 @@ function buildAttendanceRows(
   const leftAt = left < endedAt ? left : endedAt
   const stay = {meetingId: row.id, memberId: member.key, arrivedAt: arrived < leftAt ? arrived : leftAt, leftAt}
   const substitute = proceedings.allowsSubstitutes ? member.substitute : recorded.substitute
-  // In a meeting that was recorded live, a substitute may have attended first and the member later. The form can show
-  // only the substitute's name. If that name is unchanged, the attendance of both people is kept.
+  // Attendance recorded live can show two people in one seat: first a substitute, then the member. The form shows only
+  // the substitute's name. Keep both attendance records unless the user changed that name.
   const recordedSitters = new Set(stays.filter(({memberId}) => memberId === member.key).map((each) => each.substitute))
   const sitters = recordedSitters.size > 1 && substitute === recorded.substitute ? [...recordedSitters] : [substitute]
   const online = member.attendance === 'online' ? 1 : null
@@ -98,8 +98,9 @@ export function interpretProceedingsForm(proceedings: Proceedings, input: Procee
 }
 
 /**
- * An agenda item that the meeting merely took note of has a placeholder resolution if tasks were assigned, because
- * every task belongs to a resolution. This keeps that resolution when the form still gives the outcome as 'noted'.
+ * Keeps an agenda item's placeholder resolution ('the meeting took note') when the form is saved with the outcome
+ * 'noted'. A noted item normally has no resolution. It gets the placeholder when tasks are assigned, because every task
+ * must belong to a resolution.
  */
 function preserveNotingResolution({resolutions}: Proceedings, statement: ProceedingsItemInput): ProceedingsItemInput {
   const hasNoting = resolutions.some((each) => each.itemId === statement.key && isAcknowledgementOnlyResolution(each))
@@ -145,7 +146,10 @@ function interpretItem(
       ...row,
       seat: members.find(({id}) => id === row.challenged),
       unchallenged: members.length - recused.length - 1,
-      /** The stored ballot, if this row repeats it unchanged. */
+      /**
+       * The saved ballot with the same member, ground and vote count as this form row. Undefined if the row is new or
+       * was edited.
+       */
       recorded: listChallengesWhereMemberStayed(proceedings, item.id).find(
         ({memberId, ground, keepVotesFor}) =>
           memberId === row.challenged && ground === row.challengeGround && keepVotesFor === row.keepVotesFor,
@@ -167,8 +171,8 @@ function interpretItem(
 }
 
 /**
- * Converts an item's fields to the input of the live voting form. In a roll-call vote, members who are not ticked count
- * as in favour.
+ * Converts an agenda item's result, as entered in the proceedings form, to the input that the live voting form would
+ * submit. In a roll-call vote, every participant who is not marked as opposing or abstaining counts as in favour.
  */
 function toVoteInput(statement: ProceedingsItemInput, participantIds: readonly string[]): VoteInput {
   const {outcome, opponents, abstainers, text, penalty} = statement

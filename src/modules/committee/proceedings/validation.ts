@@ -104,8 +104,8 @@ function validateChallenges({item, challenges, participants}: SubmittedItem, {re
 }
 
 /**
- * Validates one agenda item. If `hasPresider` is false, the meeting already has an error about its presider, which is
- * not repeated for each item.
+ * Validates what was entered for one agenda item. `hasPresider` is false if the meeting as a whole has no valid
+ * presiding member. That error is reported once for the meeting, so it is not repeated here.
  */
 function validateItem(stated: SubmittedItem, proceedings: Proceedings, hasPresider: boolean): Problem[] {
   const {item, statement, participants, presider, vote} = stated

@@ -78,8 +78,8 @@ export async function completeResolutionTask(
 }
 
 /**
- * Handles a report on a resolution's task that arrived as a paper letter and was entered later. It has no withdrawal of
- * its own: the user removes such a report by correcting the task.
+ * Handles a paper letter that reports on a task assigned by a committee resolution. The handler has no withdrawal
+ * function, because the user removes such a report by correcting the task.
  */
 export const resolutionAnswerOnPaperHandler: OnPaperHandler = {label: 'resolutions.answer', subject: resolutionSubject}
 
@@ -110,7 +110,8 @@ async function clearOwnerGroupName(tx: Tx, row: ResolutionTaskTable, reason: str
 }
 
 /**
- * Corrects, assigns, reopens or removes one owner's task.
+ * Corrects, assigns, reopens or removes a task that a committee resolution set. A task can have several owners, and
+ * this acts on one owner's row.
  * @returns whether the task stays open without an owner
  * @throws Refusal not-found; conflict; invalid at `who` and `dueOn`
  */
@@ -166,8 +167,8 @@ export const sharedTaskCorrection = resolutionTasks.correction({
       const owner = owners.find((each) => isSameOwner(each, row))
       if (owner) await resolutionTasks.change(tx, row, {what, dueOn, ...owner}, 'task-corrected', {reason})
       else if (remove || row.outcome === null) await removeTask(tx, row, reason)
-      // An owner who has answered cannot be dropped, so that a checkbox left unticked by mistake does not delete the
-      // answer.
+      // Refuse to remove a task owner who has already reported on the task. Otherwise, unticking that owner by mistake
+      // would delete their report.
       else throw invalidField('who', 'resolutions.problem.hasAnswered', {name: row.who})
     }
     await assignTaskToOwners(tx, {...task, what, dueOn}, owners)

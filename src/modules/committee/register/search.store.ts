@@ -14,7 +14,10 @@ export async function indexResolutionTexts(db: Writer, resolvedOn: Day, texts: r
   await buckets.write({db})
 }
 
-/** Days up to `from` whose resolutions may contain this text, the latest first. */
+/**
+ * Uses the search index to find the dates on which a resolution containing `text` may have been passed. The dates are
+ * returned latest first, going back from `from` if it is given.
+ */
 export async function findCandidateResolutionDates(db: Reader, text: string, from: Day | null): Promise<Day[]> {
   const found = new Set<number>()
   for (const each of listSpellingVariants(text))

@@ -9,8 +9,9 @@ import {tallyVote, toVotesByMember, type Vote, type VoteTally} from './vote.ts'
 export type VoteDecision = Pick<Vote, 'way' | 'choices'> & {tally: VoteTally; wording: ResolutionWording}
 
 /**
- * Counts the vote of the members who are `present`, and writes a chosen penalty into the wording.
- * @throws Refusal invalid: the votes do not add up, or the wording is missing or contradicts the vote
+ * Counts the votes of the members who are `present`, and builds the resolution's text. If a disciplinary penalty was
+ * approved, it is inserted into that text.
+ * @throws Refusal invalid: the votes do not add up, or the text is missing or contradicts the vote
  */
 export function buildVoteDecision(item: AgendaItemTable, input: VoteInput, present: readonly string[]): VoteDecision {
   const choices = toVotesByMember(input)

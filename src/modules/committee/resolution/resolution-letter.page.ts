@@ -104,8 +104,9 @@ export const resolutionLetterTemplate: DocumentTemplate = {
 /** Whether the letter omits a task's wording or due date, or requests something that is no longer a task. */
 function misstatesTasks({text, concerned}: ResolutionLetterTable, tasks: readonly ResolutionTaskTable[]): boolean {
   const says = (phrase: string) => text.replace(/\s|พ\.ศ\./g, '').includes(phrase.replace(/\s|พ\.ศ\./g, ''))
-  // For a letter to a group, such as all agencies, tasks are also found by looking for their text in the letter. The
-  // group's name alone is not reliable, because it is removed from a task when one agency's part is corrected.
+  // Find the tasks that a letter to a group, such as 'all agencies', refers to by searching the letter for each task's
+  // text. Matching on the group name would miss some, because a task loses that name when one agency's part is
+  // corrected.
   const named = !concerned || letterAddresseeByUnitGroup.has(concerned) ? tasks.filter(({what}) => says(what)) : []
   const own = [...filterTasksByOwner(tasks, concerned ?? ''), ...named]
   if (own.length === 0) return /^ขอให้/m.test(text) && says(thai('resolutionLetter.toDo'))
@@ -128,7 +129,8 @@ export async function isResolutionLetterOutdated(db: Reader, letterId: string) {
   if (!issued) return false
   const {meetingNumber, opening, resolved} = issued
   const number = meetingNumberOf(resolution)
-  // Letters issued before their wording became editable have the meeting number only in their first sentence.
+  // Older archived letters, from before their wording became editable, have no `meetingNumber` field. For those, look
+  // for the number in the opening sentence.
   const isSameMeeting = meetingNumber ? meetingNumber === number : opening.includes(`ในการประชุมครั้งที่ ${number}`)
   return !isSameMeeting || resolved.join() !== resolvedLines(resolution).join()
 }

@@ -40,7 +40,10 @@ export const resolutionLetterPanels: PanelLoader = async ({db}, {ability}, {subj
   ]
 }
 
-/** Asks the secretary to correct an outdated letter, or to send its addressee a new one. */
+/**
+ * Lists a task for each sent letter about a committee resolution that is now out of date. The secretary must correct
+ * the letter or send a new one to the same addressee.
+ */
 export const loadOutdatedLetterTasks: ReadTasks = async ({db}, {ability}) => {
   const tasks = []
   for (const {id, resolutionId, addressee} of await listPossiblyOutdatedLetters(db, ability)) {

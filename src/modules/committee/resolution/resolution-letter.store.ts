@@ -39,7 +39,10 @@ export type ResolutionForLetter = NonNullable<Awaited<ReturnType<typeof findReso
 export const listResolutionLetters = (db: Reader, resolutionId: string): Promise<ResolutionLetterTable[]> =>
   db.selectFrom('resolutionLetter').selectAll().where('resolutionId', '=', resolutionId).orderBy('id').execute()
 
-/** Letters whose resolution or meeting was corrected after they were written. Only these can be outdated. */
+/**
+ * Lists the letters about resolutions that may be outdated, because the resolution or its meeting was corrected after
+ * the letter was written. No other letter can be outdated.
+ */
 export const listPossiblyOutdatedLetters = (db: Reader, ability: Ability) =>
   db
     .selectFrom('resolutionLetter as letter')

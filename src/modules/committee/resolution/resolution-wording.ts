@@ -13,9 +13,9 @@ export const isAcknowledgementOnlyResolution = ({way, text}: Pick<ResolutionTabl
   way === 'assent' && text === meetingTookNoteText
 
 /**
- * Whether a task can be assigned under an agenda item that the meeting merely took note of. Assigning one creates a
- * placeholder resolution for the item. This is not allowed for an item about a disciplinary case, a personnel order or
- * earlier minutes, because those records would mistake the placeholder for an approval.
+ * Whether a task can be assigned under an agenda item that the meeting noted without passing a resolution. Every task
+ * belongs to a resolution, so a placeholder resolution is created. Items about a disciplinary case, a personnel order
+ * or earlier minutes are excluded, because there the placeholder would be treated as an approval.
  */
 export const canAddTaskToNotedItem = ({state, sourceSubject}: AgendaItemTable): boolean =>
   state === 'noted' && !['DocketStep', 'Order', 'Meeting'].includes(sourceSubject ?? '')
@@ -48,8 +48,8 @@ const rejectionWordingPattern =
   /(?:^|มติ\s*)ไม่|ไม่\s*(?:อนุมัติ|อนุญาต|เห็นชอบ|เห็นด้วย|รับรอง)|ตกไป|(?:^|มติ|ให้)\s*(?:ยก(?:คำ|เลิก|อุทธรณ์|เรื่อง|ข้อ)|ระงับ|ยุติ|ยับยั้ง|ชะลอ|งด|ปฏิเสธ|ถอน|คง|มิให้|ห้าม)/
 
 /**
- * Whether a text still has an unfilled blank from a resolution template. The word before the dots distinguishes such a
- * blank from the dots in the title of a draft regulation, as in 'พ.ศ. …'.
+ * Whether a resolution still contains dots that its template left to be filled in. Dots count only after certain words,
+ * such as 'ให้ …'. This avoids matching the title of a draft regulation, whose year is properly written as 'พ.ศ. …'.
  */
 export const hasUnfilledBlank = (text: string): boolean => /(?:ให้|ลงโทษ|ของ|ต่อ|ดังนี้|แจ้ง|ว่า) ?(?:…|\.{3})/.test(text)
 

@@ -67,7 +67,10 @@ export const voteFields = {
 }
 export type VoteInput = Input<typeof voteFields>
 
-/** Builds one field for the meeting's answer to each remark on the minutes that it confirms. */
+/**
+ * When a meeting confirms earlier minutes, it answers the members' remarks on them. This builds one answer field for
+ * each remark.
+ */
 export const buildRemarkAnswerFields = (remarks: readonly UnansweredRemark[]) =>
   field.rows({
     keys: remarks.map(({id}) => id),

@@ -39,7 +39,8 @@ export function defaultResolutionText(
 }
 
 /**
- * Asks the user to confirm the text as it will print, if the motion was defeated or still has a blank from a template.
+ * Returns a confirmation prompt that shows a resolution's text as it will be printed. The prompt appears only if the
+ * motion was defeated, or if the text still has an unfilled blank from its template.
  */
 export function listVoteWarningsToConfirm(
   vote: Omit<VoteInput, 'penalty'> & Partial<VoteInput>,

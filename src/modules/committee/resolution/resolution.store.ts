@@ -45,7 +45,8 @@ export const resolutions = entity('resolution', {
     'meetingId',
     'committeeId',
     'resolvedOn',
-    // These counts are derived from attendance and recusals.
+    // These counts are left out of the audit trail, because they are calculated from the meeting's attendance and
+    // recusals.
     'members',
     'entitled',
     'present',
@@ -57,8 +58,8 @@ export const resolutions = entity('resolution', {
 })
 
 /**
- * The individual votes of members. Only a dissent writes an event, with the name and the reason that appear in the
- * minutes.
+ * Writes the votes of individual committee members. Only a dissenting vote is logged in the audit trail, with the
+ * member's name and reason as they appear in the minutes.
  */
 export const ballots = withEvents('ballot', {
   subject: resolutionSubject,

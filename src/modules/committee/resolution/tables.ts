@@ -5,7 +5,10 @@ declare module '#core' {
   interface Database {
     ballot: BallotTable
     resolutionLetter: ResolutionLetterTable
-    /** The search index of resolutions. Each bucket is one date, numbered by `dayNumber`. */
+    /**
+     * The text search index of resolutions. For each sequence of three characters (trigram), it lists the dates of the
+     * resolutions that contain it. Dates are encoded with `dayNumber`.
+     */
     resolutionTrigram: TrigramTable
   }
 }

@@ -14,7 +14,7 @@ export type Vote = {
   choices: ReadonlyMap<string, VoteChoice | null>
 }
 
-/** Each member's vote, from the rows of the form. */
+/** Converts the voting form's rows to a map from member ID to that member's vote. */
 export const toVotesByMember = ({
   choices,
 }: {

@@ -204,8 +204,8 @@ export async function liftRecusal(tx: Tx, meetingId: string, id: string, recusal
   if (recusal.way === 'found' && recusal.ground === 'party')
     throw buildConflictRefusal('room.problem.concernsHim', {name})
   await recusals.change(tx, recusal, {liftedAt: tx.now}, 'recusal-lifted', {unitId: item.unitId, after: {name}})
-  // After lifting a recusal that the member declared, checks the personnel records for a conflict of interest. While
-  // the declared recusal was in force, no automatic recusal would have been added for such a conflict.
+  // A member who has declared their own recusal is not also recused automatically. Now that the declared recusal is
+  // lifted, check whether the personnel records show a conflict of interest that requires an automatic one.
   if (recusal.declaredBy !== null) await syncItemRecusals(tx, item, room.seats)
   await invalidateAllAbilities(tx)
 }

@@ -22,7 +22,10 @@ export const hasReducedQuorum = (
   row: Pick<MeetingRow, 'heldOn' | 'recallStated' | 'failedOn' | 'committeeKind'>,
 ): boolean => qualifiesForReducedQuorum(row, committeeRequirementsOn(row.committeeKind, row.heldOn))
 
-/** Returns the attendance at a given moment. People who left later count as present. */
+/**
+ * Returns a meeting's attendance as it was at the time `at`. It includes everyone who had arrived and had not yet left
+ * by then.
+ */
 export const getAttendanceAtTime = <R extends RoomAttendance>(room: R, at: string): R => ({
   ...room,
   stays: room.stays

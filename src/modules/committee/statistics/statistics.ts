@@ -1,4 +1,5 @@
-// สถิติการประชุมประจำปี: attendance, the matters dealt with, and the tasks that followed.
+// A committee's annual meeting statistics (สถิติการประชุมประจำปี): attendance, the agenda items dealt with, and the
+// resulting tasks.
 import type {Day} from '#thai'
 import {committeePath} from '../committee/committee.ts'
 import {countsAsMember, isSeatOccupiedOn} from '../committee/member.ts'

@@ -45,19 +45,19 @@ export type CalendarDuty<Row = CalendarDutyRecord> = {
   /** The length of a period in months. The default is the whole fiscal year. */
   months?: 1 | 3 | 6
   owedBy: 'province' | 'audit-unit' | {committee: string}
-  /** The permission on the duty's records that a user needs in order to get the task. */
+  /** A user gets this duty as a task only if they are permitted to perform this action on the duty's records. */
   action: Action<keyof Permissions>
   /**
-   * Extra column values for the empty record that is used to test whether a user may see a period of this duty. They
-   * are needed if the permission conditions use columns other than those that identify the unit or committee.
+   * To decide whether a user may see a period of this duty, permissions are tested on a dummy record that has only its
+   * unit or committee set. If the permission conditions use other columns, supply their values here.
    */
   columns?: Record<string, string>
   rows(db: Reader, ownerId: string): Promise<Row[]>
   /** Returns the facts of a period, or null if nothing is required in that period. */
   facts(period: DutyPeriodData<Row>, deps: Deps): Facts | null | Promise<Facts | null>
   /**
-   * If set, every period after the first recorded one is checked, even before the date on which the office's records
-   * begin.
+   * Normally, periods before the date on which the office's records begin are not checked. If this is set, they are
+   * checked too, starting from the duty's first recorded period.
    */
   hasNoGaps?: true
   /** Returns the path of the page on which the period's work is started. */
@@ -68,8 +68,8 @@ export type CalendarDuty<Row = CalendarDutyRecord> = {
    */
   form?(period: DutyPeriod, fact: string, context: FormToFixBreachContext): FormToFixBreach | Promise<FormToFixBreach>
   /**
-   * Returns the path of an existing record, to which the task then links. Null if the module has its own task for such
-   * a record.
+   * If a record has already been started for this duty, the task on the Today page links to the URL that this function
+   * returns. Set it to null if the module shows its own task for such records.
    */
   recordHref?: ((id: string) => string) | null
   /** The message key of the duty's task on the Today page. */
@@ -85,9 +85,9 @@ export function dutyPeriodOnDate({months: length}: Pick<CalendarDuty, 'months'>,
 }
 
 /**
- * Builds the ID of one period of a recurring duty. It is the ID of the unit or committee that has the duty, with the
- * first six (timestamp) characters replaced by the period's year and month. The ID depends on no record, so the
- * period's compliance result stays the same result when records are added or removed.
+ * Builds the ID of one period of a recurring duty. It takes the ID of the responsible unit or committee and replaces
+ * the first six (timestamp) characters with the period's `YYYYMM`. The period's compliance result thus keeps its
+ * identity when records are added or removed.
  */
 export const dutyPeriodId = (ownerId: string, startsOn: Day): string =>
   startsOn.replace('-', '').slice(0, 6) + ownerId.slice(6)

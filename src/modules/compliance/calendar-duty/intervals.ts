@@ -8,14 +8,14 @@ export type IntervalDutyCompletion = {
   /** The ID of the record that shows the duty was performed, used to build the URL of its correction form. */
   id?: string
   /**
-   * The start date of the interval for which the user said the duty was performed, as that date was when the user chose
-   * it.
+   * Identifies which interval of the repeating duty this completion counts for, as chosen by the user. The value is the
+   * start date that the interval had at the time of that choice.
    */
   roundCountsFrom?: Day | null
 }
 
 export type IntervalDuty = {
-  /** The date from which the first interval counts. */
+  /** The date on which the recurring duty's first interval begins. */
   startsOn: Day
   /** The occasions on which the duty was performed, in any order. */
   acts: readonly IntervalDutyCompletion[]
@@ -27,7 +27,10 @@ export type IntervalDuty = {
    * fulfilled on paper.
    */
   recordsBeginOn: Day | null
-  /** The last day of an interval, from the rule's own `dueOn`. */
+  /**
+   * Returns the deadline of a duty interval that starts on `countsFrom`, calculated with the compliance rule's `dueOn`
+   * definition.
+   */
   deadlineAfter(countsFrom: Day): Day | null
 }
 
@@ -58,8 +61,9 @@ export function listDutyIntervals(duty: IntervalDuty): IntervalOccurrence[] {
   if (startsOn > lastDay) return []
   const intervals: Interval[] = []
   let countsFrom = startsOn
-  // If the duty was performed twice on one day, the on-time entry is processed before the late one. The late entry
-  // would otherwise start a new interval, replacing the interval that the on-time entry was meant for.
+  // Sort the completions of the duty by date. On the same day, one that meets its deadline goes before one that makes
+  // up for a missed deadline. Each completion starts a new interval, so the opposite order would replace the interval
+  // that the on-time one belongs to.
   const acts = duty.acts
     .filter(({day}) => startsOn <= day && day <= lastDay)
     .sort(
@@ -94,10 +98,10 @@ function meetsNamedDeadline({deadlineAfter}: IntervalDuty, {day, roundCountsFrom
 }
 
 /**
- * Finds the overdue interval to which a performance of the duty is credited, or returns undefined for the current
- * interval. The interval that the user chose may no longer exist, because a backdated entry shifts all later intervals.
- * In that case, an on-time performance is credited to the current interval, and a late one to the unfulfilled interval
- * whose start is nearest to the chosen one.
+ * Decides which interval of a recurring duty a completion counts for. Returns an overdue interval, or undefined for the
+ * current one. The interval that the user chose may no longer exist, because a backdated entry shifts all later
+ * intervals. So a completion that met the chosen deadline counts for the current interval. A late one counts for the
+ * unfulfilled interval that starts nearest to the chosen one.
  */
 function findAnsweredOverdue(duty: IntervalDuty, intervals: readonly Interval[], act: IntervalDutyCompletion) {
   const open = intervals.filter((interval) => interval.act === null)

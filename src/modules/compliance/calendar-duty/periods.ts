@@ -46,8 +46,8 @@ function* periodsBetween(duty: CalendarDuty, days: Day[]) {
 }
 
 /**
- * Loads two dates: `named`, from which the office says that it has recorded this type of record in Mukda (null if not
- * set), and `firstOn`, on which the first compliance check ran.
+ * Loads the two dates that decide how far back a recurring duty is checked. `named` is the office's setting for when it
+ * started keeping these records in Mukda, or null if unset. `firstOn` is the date of the first compliance check.
  */
 export async function loadRecordStartDates({db, clock, modules, officeLaw}: Deps, subject: string, on: Day | null) {
   const {asOf, firstOn} = await loadCheckState(db)
@@ -58,8 +58,9 @@ export async function loadRecordStartDates({db, clock, modules, officeLaw}: Deps
 }
 
 /**
- * Lists the periods of a duty that must be checked: those that have a record, and those due since the office's records
- * begin (by default, since the first check).
+ * Lists the periods, such as fiscal years, for which a recurring duty must be checked. A period is included if it has a
+ * record, or if it fell due after the office began keeping records in Mukda. If that start date is not set, the date of
+ * the first compliance check is used.
  */
 export async function listDutyPeriodsToCheck(
   deps: Deps,
@@ -111,8 +112,8 @@ export async function listDutyPeriodsToCheck(
 }
 
 /**
- * Returns the IDs of the duty periods whose results a record's page shows: a yearly record's own period, or else the
- * current and the previous period.
+ * Chooses the periods of a recurring duty whose compliance results appear on a record's page, and returns their IDs. A
+ * record that belongs to one year shows that year's period. Any other page shows the previous and the current period.
  */
 export async function listDisplayedDutyPeriodIds(
   {db, clock}: Deps,

@@ -9,8 +9,8 @@ import type {IntervalOccurrence} from './intervals.ts'
 export type DutyOccurrenceWithDueDate = IntervalOccurrence & {dueOn: Day | null}
 
 /**
- * The field that selects a round of a recurring duty. Forms must name it `roundCountsFrom`. Its value is the date from
- * which the chosen round counts.
+ * The dropdown in which the user says which repetition (round) of a recurring duty an entry fulfils. Its value is that
+ * round's start date. Forms must name the field `roundCountsFrom`.
  */
 export const recurringDutyRoundField = field.custom<Day | null>(
   {
@@ -24,15 +24,15 @@ export const recurringDutyRoundField = field.custom<Day | null>(
 )
 
 /**
- * Returns the rounds of a repeating duty that have not been fulfilled yet. The period before the office's records begin
- * is not a round, and is excluded.
+ * Returns the occurrences (rounds) of a recurring duty that have not been fulfilled yet. The input may also have an
+ * entry for the time before the office's records begin, which is left out.
  */
 const unansweredRounds = (rounds: readonly DutyOccurrenceWithDueDate[]) =>
   rounds.filter(({act, name, dueOn}) => !act && name && dueOn)
 
 /**
- * Builds the options for choosing an unfulfilled round of a repeating duty, or hides the field if there is no choice to
- * make.
+ * A repeating duty is due once in each period (round). Builds the dropdown for choosing which outstanding round an
+ * entry fulfils, or hides it if there are fewer than two options.
  * @param stored when correcting an entry, the start date of the round chosen before. It stays selectable even if no
  * round starts on that date any more.
  */
@@ -53,7 +53,10 @@ export function buildUnfulfilledDutyRoundDropdown(
 /** Adds the number of a duty's round to a form's path, so that the form opens with that round selected. */
 export const addDutyRoundToPath = (path: string, occurrence: string): string => withQuery(path, {round: occurrence})
 
-/** Preselects the round that the query parameter `round` names, if that round is still unanswered. */
+/**
+ * Preselects, in a form, the round (one occurrence of a recurring duty) named by the query parameter `round`. Selects
+ * nothing if that round has already been answered.
+ */
 export function preselectDutyRoundFromQuery(rounds: readonly DutyOccurrenceWithDueDate[], ctx: Ctx) {
   const {round} = parseQueryParams(ctx)
   return {roundCountsFrom: unansweredRounds(rounds).find(({key}) => key === round)?.countsFrom ?? null}

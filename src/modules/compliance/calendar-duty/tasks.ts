@@ -35,8 +35,8 @@ export async function calendarDutyTasks(deps: Deps, caller: Caller): Promise<Tas
     const {duty, work, record, yearsWork, keeper} = found
     if (!can(ability, work.action, record, {id: duty ? unitId : id, unitId, ...duty?.columns})) return []
     if (dueOn === null || dueOn > addDays(today, calculateDutyReminderDays(duty?.months))) return []
-    // `hasCalendarEntry` avoids a duplicate: a user in the role responsible for the duty already sees upcoming legal
-    // deadlines in the calendar.
+    // Users in the role responsible for this duty already see its deadline in their calendar. Set `hasCalendarEntry`
+    // for them, so that the task does not add the date a second time.
     const due = {
       dueOn,
       isAboutPublic: true,

@@ -12,9 +12,9 @@ import type {DutyPeriodData} from './calendar-duty.ts'
 export type YearlyDutyCompletion = {day: Day; forYear: number | null}
 
 /**
- * Groups the performances of a yearly duty by the fiscal year that each is credited to, in date order. If the user gave
- * no year, a performance is credited to the year of its date. Only if that year is already fulfilled does it make up
- * for the oldest unfulfilled year in `owedYears`. One skipped year therefore does not make all later years late.
+ * Groups the completions of a yearly duty by the fiscal year that each counts for, in date order. Unless the user chose
+ * a year, a completion counts for the year of its date. If that year is already fulfilled, it counts for the oldest
+ * unfulfilled earlier year in `owedYears`. This way, skipping one year does not make every later year late.
  */
 export function groupCompletionsByFiscalYear<Act extends YearlyDutyCompletion>(
   acts: readonly Act[],
@@ -57,11 +57,10 @@ const hasActBefore = (acts: readonly YearlyDutyCompletion[], year: number): bool
   acts.some(({day}) => day < fiscalYearStart(year))
 
 /**
- * For a duty that is performed once a year, returns a function that gives two dates for a fiscal year: the date from
- * which its deadline is calculated, and the date on which the duty was performed. The deadline runs from the previous
- * year's performance, if that took place within the previous year, and otherwise from the end of that year. If that
- * performance may predate the office's records, the deadline runs from the day before the records begin. Catching up on
- * a missed year therefore never moves a deadline.
+ * Returns a function that gives a yearly duty's dates for a fiscal year. `doneOn` is when the duty was done.
+ * `countsFrom` is when its time limit started: the day on which the previous year's duty was done. If that was not done
+ * within its year, the limit starts at that year's end, so catching up late never moves a deadline. If it may have been
+ * done before the office's records begin, the limit starts on the day before they begin.
  */
 export function createYearlyDutyDateLookup(records: YearlyDutyCompletionHistory, owedYears: readonly number[]) {
   const {acts, recordsBeginOn} = records

@@ -35,7 +35,8 @@ import {
 const newPath = compliancePaths.change('new')
 
 /**
- * Lists the subjects for which a rule can be added: those with rules of their own, in the modules that the office uses.
+ * Lists the record types for which the office can add a compliance rule. It omits the types of disabled modules, and
+ * types that only reuse another type's rules.
  * @throws Refusal forbidden
  */
 function listEligibleSubjects({state: {caller}}: Ctx, deps: Deps) {

@@ -78,14 +78,14 @@ function lockApprovedParameters(rule: Rule, change: AppliedRuleChange): Rule {
   const isFixed = (name: string, {from, parameters}: RuleVersion) =>
     edit.kind === 'numbers'
       ? from >= change.fromDay && parameters[name] === edit.numbers[name]
-      : // The value must also be listed as confirmed in the rule's current citation. It is missing there if the office's confirmation of the legal text is not in force yet, has lapsed or was replaced.
+      : // A parameter's value counts as confirmed by law only if both this change and the rule's current citation list it. The citation omits it if the office's confirmation is not yet in force, has lapsed or was replaced.
         [edit, rule.citation].every(({numbers}) => numbers?.[name]?.includes(Number(parameters[name])))
   const versions = rule.versions.map((version): RuleVersion => {
     const fixed = version.settings.filter((name) => isFixed(name, version))
     if (fixed.length === 0) return version
     const fixedFrom = {...version.fixedFrom, ...Object.fromEntries(fixed.map((name) => [name, change.fromDay]))}
-    // The built-in rule's note says that no legal text prescribes these values. That is no longer true, so the note is
-    // removed.
+    // The built-in rule has a note saying that no legal text prescribes these parameter values. This rule change now
+    // prescribes them, so the note is removed.
     return {...version, settings: version.settings.filter((name) => !fixed.includes(name)), fixedFrom, note: null}
   })
   return {...rule, versions}
@@ -112,8 +112,8 @@ function applyOneChange(shipped: Catalogue, rule: Rule | undefined, change: Appl
     if (replaced && !hasSameConditions(replaced.file, read.file))
       throw invalidField('', 'ruleChange.problem.otherConditions')
     if (!replaced?.summary) return read
-    // These properties are inherited, because they describe the rule's conditions and Mukda's behaviour, which an
-    // import does not change.
+    // Copy these properties from the rule that the imported file replaces. They describe the rule's conditions and how
+    // Mukda behaves, and an import changes neither.
     const {summary, enforced, lapses} = replaced
     const breachTitle = read.breachTitle ?? replaced.breachTitle
     const inherited = Object.entries({summary, enforced, lapses, breachTitle}).filter(([, value]) => value)
@@ -173,8 +173,8 @@ function withNumbers(
     {...old, from, parameters: {...old.parameters, ...numbers}},
   ]
   const {citation} = file
-  // Taking a number from a legal text does not prove that the law imposes the rule's duty. A rule whose legal basis is
-  // unconfirmed therefore stays unconfirmed.
+  // When the office changes a parameter, a `confirmed` rule becomes `confirmed-office`. An unconfirmed rule stays
+  // unconfirmed, because finding a number in a legal text does not prove that the law imposes the duty itself.
   const certainty = citation.certainty === 'confirmed' ? 'confirmed-office' : citation.certainty
   const found = Object.entries(citation.numbers ?? {}).map(([name, values]) => [
     name,

@@ -122,10 +122,10 @@ export async function proposeRuleChange(tx: Tx, deps: Deps, id: string, input: A
 }
 
 /**
- * A rule change can make existing breaches disappear, and its approval document lists them. This decides how much the
- * document reveals about each. The record is named only if both the submitter and the governor may see it. Other people
- * handle the document too, so a record about a person must also be visible to the Chief of the Provincial Office. The
- * record's unit is shown unless the breach is secret.
+ * Labels the breaches that a proposed rule change would remove, for the change's approval document. A breach's record
+ * is named only if both the submitter and the governor may see it. A record about a person must also be visible to the
+ * Chief of the Provincial Office, because others handle the document too. The unit is shown unless the breach is
+ * secret.
  */
 async function labelRemovedBreaches(
   tx: Tx,

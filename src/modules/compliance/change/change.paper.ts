@@ -100,8 +100,9 @@ export const ruleChangeApproval: ApprovalKind = {
       names: names.usedNames,
     }
   },
-  // Warns the approver if the change would now remove different breaches than the submitted document lists. The warning
-  // gives only numbers, because which records may be named depends on the submitter's permissions.
+  // The request for a rule change lists the breaches that the change would remove. Warn the approver if that list is no
+  // longer accurate. The warning gives only counts, because which records may be named depends on the submitter's
+  // permissions.
   async drifted(deps, db, {subjectId}) {
     const change = await ruleChangeById(db, subjectId)
     if (!change) return []

@@ -89,7 +89,8 @@ export function ruleChangeRoutes(router: Routes, deps: Deps): void {
   form('propose', {
     path: `${changeRoute}/proposal`,
     ...buildProposalForm(ruleChangeApproval.routes, 'ruleChange.field'),
-    // The submission date cannot be backdated, because the impact figures are calculated now.
+    // Hide the submission date field, so that a rule change cannot be backdated. Its impact on compliance results is
+    // calculated from today's data.
     widgets: () => ({proposedOn: null}),
     page: ({id, state, impactOn}, t) => ({
       callout:

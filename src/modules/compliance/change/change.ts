@@ -45,8 +45,8 @@ export const isRetroactiveChange = ({kind, fromDay}: RuleChangeTable, day: Day):
 export const isRuleChangeOpen = ({state}: RuleChangeTable): boolean => state === 'draft' || state === 'proposed'
 
 /**
- * Returns the approved changes that are not revoked. The input must be in order, because a revocation always cancels
- * the latest change of its rule.
+ * Returns the approved rule changes that have not been revoked. Pass them oldest first, because a revocation cancels
+ * the most recent earlier change to the same rule.
  */
 export function withoutRevokedChanges<Change extends Pick<RuleChangeTable, 'kind' | 'ruleId'>>(
   approved: readonly Change[],

@@ -101,8 +101,9 @@ async function* streamImpactRows(check: CheckContext, change: RuleChangeTable): 
 }
 
 /**
- * Compares the results before and after a rule change, and returns one difference for each affected record. An
- * occurrence that is met or not applicable both before and after is ignored.
+ * Compares compliance results before and after a rule change, and returns one difference for each affected record. A
+ * rule can apply to a record several times. Each such occurrence is ignored if both versions of the rule find it met or
+ * not applicable.
  */
 async function findResultDifferences(
   laws: [CheckContext, CheckContext],
@@ -150,7 +151,8 @@ async function findResultDifferences(
     }
     return {...record, outcomeBefore, outcomeAfter, dueBefore, dueAfter}
   })
-  // A removed breach takes priority over a record's other differences, because the approver must know of it.
+  // Report only one changed result per record. Prefer one that was a breach before the rule change, because the
+  // approver must know if the change removes a breach.
   return [...Map.groupBy(changed, ({subjectId}) => subjectId).values()].flatMap(
     (own) =>
       own.find(({outcomeBefore}) => outcomeBefore === 'breached' || outcomeBefore === 'missed') ?? own.slice(0, 1),

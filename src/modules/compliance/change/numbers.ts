@@ -38,9 +38,9 @@ export const parameterValuesOnDate = ({rule, rows}: RuleParameterContext, day: D
   )
 
 /**
- * Returns the rule parameters that the user changed in the form. The form is prefilled with values that the office
- * chose itself. If the user edits one parameter to match a legal text, the untouched values must not also be recorded
- * as coming from that text.
+ * Returns the rule parameters that the user edited in the form. Untouched parameters are left out, because their
+ * prefilled values may be the office's own choices. Otherwise, editing one value to match a law would record that law
+ * as the source of all the values.
  */
 export function listChangedParameters(
   record: RuleParameterContext,
@@ -88,8 +88,8 @@ export function listParameterChangeWarnings(record: RuleParameterContext, input:
 }
 
 /**
- * Stores the changed parameters as office-defined values. `seen` is how often the rule's parameters had been set when
- * the form was opened, and detects concurrent edits.
+ * Saves the office's own values for the rule parameters that the user changed. `seen` is the number of saved parameter
+ * changes when the form was opened; a different number now means a concurrent edit.
  * @throws Refusal conflict
  */
 export async function setOfficeDefinedValues(

@@ -55,9 +55,9 @@ export const listRuleScopeOptions = (subject: Subject) =>
   )
 
 /**
- * An example that becomes a test case of a new rule. `day` is the date on which the time limit starts, and `laterDay`
- * is the date on which the required action was taken. For the pattern `every` (a repeating duty), `day` is when the
- * duty was last performed and `laterDay` is the date of the check.
+ * An example that the user enters for a new rule, and that becomes one of its test cases. For a deadline rule, the time
+ * limit starts on `day` and the action is taken on `laterDay`. For a repeating duty (the pattern `every`), the duty was
+ * last performed on `day` and is checked on `laterDay`.
  */
 type Example = {key: string; value?: number; day?: Day; laterDay?: Day}
 
@@ -116,7 +116,10 @@ function wording(pattern: RuleTemplateKind, subject: Subject, {fact, since, only
   }
 }
 
-/** The last value or day that meets the rule, and the first that does not. */
+/**
+ * Builds two examples at a rule's limit: the last value or date that passes, and the first that fails. For 'at most
+ * 30', these are 30 and 31.
+ */
 function boundaryExamples(pattern: RuleTemplateKind, {limit, fromDay}: RulePatternInput): Example[] {
   return ['met', 'breached'].map((key, past) => {
     if (!isDateBasedRuleTemplate(pattern)) return {key, value: limit + (pattern === 'at-most' ? past : -past)}
@@ -128,8 +131,8 @@ function boundaryExamples(pattern: RuleTemplateKind, {limit, fromDay}: RulePatte
 const caseNames = ['ตัวอย่างของสำนักงานที่ต้องผ่าน', 'ตัวอย่างของสำนักงานที่ต้องไม่ผ่าน', 'พอดีกับที่กำหนด', 'พ้นจากที่กำหนดไปหนึ่งหน่วย']
 
 /**
- * Builds a rule's versions, texts and test cases from a pattern. The cases begin with the office's examples, in their
- * order.
+ * Builds a compliance rule from a template (`pattern`) and the office's choices. Returns its versions, texts and test
+ * cases. The office's own examples come first among the test cases, in their original order.
  */
 export function buildRuleFromPattern(
   pattern: RuleTemplateKind,

@@ -65,7 +65,10 @@ export const rulesToReviewList = (deps: Deps) =>
     ],
   })
 
-/** The source documents that only the office has, each with a pattern for the IDs of the rules based on it. */
+/**
+ * Some compliance rules are based on documents of which only the office has a copy. Maps each such document to a
+ * pattern that matches the IDs of its rules.
+ */
 const officeSourceDocuments = {
   audit: /^comptroller-general\/(?!internal-control-|risk-|office-)/,
   control: /^comptroller-general\/internal-control-/,

@@ -47,8 +47,8 @@ export const formatRuleProblem = ({field, message}: Problem, t: Translate): stri
 /** Runs a rule's test cases, and returns each failing case with its index. */
 export async function findFailingCases(catalogue: Catalogue, rule: Rule, t: Translate) {
   const {failed} = await runRuleCases({...catalogue, rules: new Map([[rule.id, rule]])})
-  // A test case can fail on a date instead of on its outcome. The text is then a field name and a date, separated by a
-  // space, and is shown without translation.
+  // Translate an outcome such as 'met'. If the test case failed on a date instead, the text looks like 'dueOn
+  // 2027-01-15'. It is recognised by its space and shown untranslated.
   const inWords = (outcome: string) => (outcome.includes(' ') ? outcome : t(`outcome.${outcome}`))
   return failed.map(({case: name, expected, actual, problems = []}) => ({
     at: rule.cases.findIndex((each) => each.name === name),

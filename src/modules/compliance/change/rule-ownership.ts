@@ -1,4 +1,4 @@
-// Who may change which rule, and what the forms of all changes share.
+// Determines which role may change each compliance rule. Also holds helpers shared by the forms that change rules.
 import {can, type Deps, type Role} from '#core'
 import {forbidden, readJson} from '#lib'
 import {type Ctx, parseQueryParams} from '#web'

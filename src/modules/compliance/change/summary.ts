@@ -54,8 +54,8 @@ function buildSummaryLines({edit, fromDay, before, after, latest}: ChangeDetails
     }),
     ...after.versions.flatMap((version) => [
       t(`compliance.rule.${version.to ? 'versionFromTo' : 'versionFrom'}`, {from: version.from, to: version.to ?? ''}),
-      // An imported rule's own summary was written elsewhere, so the approver sees a description generated from its
-      // actual conditions.
+      // For an imported rule, show the approver a description generated from the rule's actual conditions. Its own
+      // summary was written outside this office, so it is not relied on.
       (edit.kind === 'add' ? formatRuleSummary : describeRuleVersion)(version, {
         rule: after,
         parameters: version.parameters,

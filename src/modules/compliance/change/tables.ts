@@ -38,14 +38,17 @@ export type RuleChangeTable = {
    * may not see, and records of secret types, are not included.
    */
   impactCount: number | null
-  /** The `BreachRemovedByChange` list of the approval document, as JSON. Null until the change is submitted. */
+  /**
+   * The existing breaches that this rule change would remove, as listed in its approval document. Holds a JSON array of
+   * `BreachRemovedByChange`, or null until the change is submitted.
+   */
   removes: string | null
   recordedAt: string
   recordedByName: string
   version: number
 }
 
-/** A record whose result a change would alter. */
+/** A record whose compliance result would be different under a proposed rule change. */
 export type RuleImpactTable = ResultRefColumns & {
   changeId: string
   outcomeBefore: Outcome | 'missed'

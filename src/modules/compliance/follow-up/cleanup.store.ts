@@ -27,8 +27,9 @@ export async function deleteResultFollowUps(tx: Tx, recordIds: string[], subject
 }
 
 /**
- * Moves follow-ups from a merged personnel file to the surviving file, unless that file has its own for the rule. A
- * follow-up that cannot move has its pending exception requests withdrawn.
+ * After two personnel files are merged, moves the removed file's compliance follow-ups to the file that is kept. If
+ * that file already has a follow-up for the same rule, the other one is not moved. Its pending exception requests are
+ * withdrawn instead.
  */
 export async function moveFollowUpsAfterMerge(tx: Tx, events: readonly RecordedEvent[]): Promise<void> {
   const {db} = tx

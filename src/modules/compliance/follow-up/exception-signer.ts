@@ -1,4 +1,4 @@
-// Who may approve an exception, and whom it concerns.
+// Determines who may approve an exception to a compliance rule, and who has a personal interest in that exception.
 import {assessDutyWaiverConflictOfInterest, buildSigningPolicyForOffices} from '#services/approvals'
 import type {DocumentInterestedParties, SignerCheckContext, SigningPolicy} from '#services/from-paper'
 import {compliancePaths} from '../addresses.ts'

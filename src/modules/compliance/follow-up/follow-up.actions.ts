@@ -20,8 +20,8 @@ export const findVisibleResult = (deps: Deps, db: Reader, ability: Ability, id: 
   resultById(db, buildVisibleResultsCondition(db, deps, ability), id)
 
 /**
- * The level of access to a result's follow-up. `answer` lets the assignee explain and request an exception. Everything
- * else requires `direct`.
+ * The permission needed to follow up a compliance result. `answer` covers explaining the result and requesting an
+ * exception, which the assignee may do. All other actions need `direct`, the permission to manage the follow-up.
  */
 export type FollowUpAccess = 'direct' | 'answer'
 

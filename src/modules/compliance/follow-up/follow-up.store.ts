@@ -76,7 +76,7 @@ export const listOrphanedAssignments = cachedQuery((db: Reader, {today}: {today:
     .where(sql<SqlBool>`(select outcome from rule_result where ${sameResult}) in ('breached', 'due', 'undecided')`),
 )
 
-/** The current results of follow-ups. */
+/** Selects the current compliance result that each of the given follow-up records is about. */
 export const selectFollowUpResults = (db: Reader, followUpIds: string[]) =>
   db
     .selectFrom('resultFollowUp')
@@ -99,7 +99,10 @@ const exceptionInForceCondition = (
 ) => sql<SqlBool>`result_exception.state = 'approved' and result_exception.approved_on <= ${day}
   and result_exception.until_on >= ${day} and (result_exception.revoked_on is null or result_exception.revoked_on > ${day})`
 
-/** Narrows a condition on results, current or past, to the breaches that are excepted on a day. */
+/**
+ * Extends the SQL condition `results` to match only the compliance breaches that an approved exception covers on `day`.
+ * It works for both current and past results.
+ */
 export const exceptedBreachCondition = (results: Expression<SqlBool>, day: Day) =>
   sql<SqlBool>`rule_result.outcome = 'breached' and exists (select 1 from result_follow_up
     join result_exception on result_exception.follow_up_id = result_follow_up.id
@@ -203,9 +206,9 @@ const checkedRecordTypes = (modules: readonly Module[]) =>
 const cachedReadable = createObjectCache<Ability, Expression<never> | null>(1)
 
 /**
- * Selects the IDs of the compliance follow-ups that the user may read. Access normally depends on which fields the rule
- * tests, but the audit trail and file attachments call this without the rule catalogue. Each follow-up therefore stores
- * one such field in `fact`, and permission to read that field is checked.
+ * Selects the IDs of the compliance follow-ups that the user may read. The user must be allowed to read a field that
+ * the rule checks. That field's name is stored in the follow-up's `fact` column, because the audit trail and file
+ * attachments call this without access to the rules.
  */
 export const readableFollowUps = (db: Reader, ability: Ability) =>
   cachedReadable(ability, '', () => {
@@ -239,9 +242,9 @@ export function readableExceptions(db: Reader, ability: Ability) {
 }
 
 /**
- * Builds the SQL condition for the requests for a rule exception that the user may manage as their own. The user must
- * be able to read the compliance result. The user must also either have the role responsible for the record, or be the
- * request's author and still have a role or be assigned to the result.
+ * Builds the SQL condition for the rule exception requests that the user may manage as their own. The user must always
+ * be able to read the compliance result. A user whose role is responsible for the record then qualifies. So does the
+ * request's author, if they still have a role or are assigned to the result.
  */
 export function buildOwnExceptionRequestsCondition(db: Reader, ability: Ability) {
   const readable = readableFollowUps(db, ability)

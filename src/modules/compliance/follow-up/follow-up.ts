@@ -10,13 +10,13 @@ import type {RecordAndRule, ResultExceptionTable, ResultFollowUpTable, ResultKey
 
 export const followUpSubject = 'ResultFollowUp'
 /**
- * The record type of an exception in its approval request. An exception's events and files belong to its follow-up
- * instead.
+ * The record type that an approval request uses for an exception to a compliance rule. The exception's audit events and
+ * files are stored under `followUpSubject` instead.
  */
 export const exceptionSubject = 'ResultException'
 /**
- * The record type to which a second person's check of a scanned exception is attached. The compliance result is used
- * for this, because its follow-up record may not exist yet.
+ * The record type of a compliance result. When an exception signed on paper awaits verification by a second user, that
+ * verification is attached to the result. It cannot be attached to the follow-up record, which may not exist yet.
  */
 export const resultSubject = 'RuleResult'
 export const ruleExceptionApprovalKindName = 'rule-exception'

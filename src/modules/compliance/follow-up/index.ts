@@ -44,11 +44,12 @@ export const resultFollowUpRecordKinds: Record<string, RecordKind> = {
       return !followUp || isSecretResult(deps, followUp)
     },
     hidesFiles: isEvidenceHidden,
-    // Auditors can normally review entries that were recorded late. For a secret follow-up, these are hidden from every
-    // user who may not read it, because that user could be the accused.
+    // Auditors can normally see all entries that were recorded late. For a secret follow-up, hide those entries from
+    // anyone who may not read the follow-up itself. Such a user could be the accused.
     isBarred: async () => true,
   },
-  // This record type lets an approval request link to the result and its evidence.
+  // Registers rule exceptions as a record type, so that the approval request for an exception can link to the
+  // compliance result and its evidence.
   [exceptionSubject]: {
     label: 'resultFollowUp.exception',
     href: compliancePaths.result,

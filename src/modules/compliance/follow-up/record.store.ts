@@ -40,7 +40,9 @@ export async function isSecretResult({db, modules}: Source, result: RecordAndRul
   return (await recordKinds({modules}).get(record)?.isSecret?.({db, modules}, result.subjectId)) === true
 }
 
-/** The tables of records that are about the official in their `officialId`. */
+/**
+ * Maps each record type that is about one official to its database table. All these tables have an `officialId` column.
+ */
 const tablesWithOfficialId: Partial<Record<Subject, TableName>> = {
   Accused: 'accused',
   Agreement: 'agreement',

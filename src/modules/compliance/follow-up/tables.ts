@@ -17,12 +17,18 @@ declare module '#core' {
 
 export type ResultKey = {subject: string; subjectId: string; ruleId: string; occurrence: string}
 
-/** The record and the rule of a result, whichever occurrence it is about. */
+/**
+ * Identifies a record and a rule that it is checked against. Unlike `ResultKey`, it does not say which repetition of a
+ * recurring duty is meant.
+ */
 export type RecordAndRule = Omit<ResultKey, 'occurrence'>
 
 export type ResultFollowUpTable = ResultKey & {
   id: string
-  /** A fact that the rule tests. A user who may read that fact on the record may read the follow-up. */
+  /**
+   * The name of one of the record's values that the rule checks. It controls access: a user who may read that value may
+   * also read this follow-up.
+   */
   fact: string
   unitId: string | null
   /** The assignee's account. It is null, with only `assigneeName` set, for a person without an account. */

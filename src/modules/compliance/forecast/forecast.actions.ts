@@ -6,7 +6,10 @@ import type {CheckContext} from '../check-steps.ts'
 import {replaceForecast} from './forecast.store.ts'
 import {predictBreaches} from './predict-breaches.ts'
 
-/** Calculates and stores the forecast breaches of a subject up to a date. Pass null as `ids` for all its records. */
+/**
+ * Predicts the breaches that one type of record will have by the date `until`, and stores them. Pass null as `ids` to
+ * cover all records of that type.
+ */
 export async function storeForecast(check: CheckContext, ruleSubject: RuleSubject, until: Day, ids: string[] | null) {
   for await (const {stretch, breaches} of predictBreaches(check, ruleSubject, until, ids))
     await transact(check.deps, check.caller, async ({db}) => {
@@ -15,7 +18,10 @@ export async function storeForecast(check: CheckContext, ruleSubject: RuleSubjec
     })
 }
 
-/** Updates the stored forecast, if there is one, for the records that a check found changed. */
+/**
+ * Recalculates the predicted breaches for the records that changed since the last compliance check. Does nothing if no
+ * current forecast is stored.
+ */
 export async function refreshForecast(
   check: CheckContext,
   ruleSubject: RuleSubject,

@@ -13,8 +13,9 @@ import {buildVisibleResultsCondition} from '../visible-results.store.ts'
 import {countForecastByRule, listStoredForecast} from './forecast.store.ts'
 
 /**
- * Lists the predicted breaches that the user may see. The user must also be allowed to see the values that the rule
- * tests, because the date of a predicted breach reveals the date from which its deadline runs.
+ * Lists the predicted compliance breaches that the user may see. The user must also have access to the values that the
+ * rule checks. Otherwise they could count back from the predicted breach date to a restricted date that started the
+ * deadline.
  */
 export async function listVisibleForecast(deps: Deps, reading: ResultViewContext, today: Day, until: Day) {
   const visible = buildVisibleResultsCondition(

@@ -18,8 +18,8 @@ import type {RecordIdsOrRange} from '../result.store.ts'
 import type {RuleForecastTable} from '../tables.ts'
 
 /**
- * The data that the rules see for one record during a period, which lasts until the next such period begins. `record`
- * is undefined for a period in which the record is not checked at all.
+ * A record's data as the compliance rules will see it, from the date `from` until the next span starts. `record` is
+ * undefined if the rules do not check the record during that time.
  */
 type FactSpan = {from: Day; record: RuleRecord | undefined}
 
@@ -28,10 +28,10 @@ type RecordsOnDate = {day: Day; records: Map<string, RuleRecord>}
 const serializeRecord = ({records}: RecordsOnDate, id: string) => JSON.stringify(records.get(id))
 
 /**
- * Loads how the checked data of a batch of records will change between the check date and `until`. The data can change
- * without any edit, for example when a transfer takes effect or a term ends. The records are read as of the first and
- * the last date. A binary search then finds the exact dates for records that differ, or that have a known change date
- * (`turns`) in between. The returned `through` is the batch's last ID, or null for the final batch.
+ * Predicts how a batch of records will look on each date from the check date to `until`. Records can change without an
+ * edit, for example when a transfer takes effect. Each record is read as of both dates. If the two differ, or a known
+ * change date (`turns`) lies between them, a binary search finds the exact dates. The returned `through` is the batch's
+ * last ID, or null for the final batch.
  */
 export async function loadFutureFactSpans(
   check: CheckContext,
@@ -57,8 +57,8 @@ export async function loadFutureFactSpans(
   const isInBatch = (id: string) =>
     'ids' in which ? which.ids.includes(id) : id > (which.after ?? '') && (through === null || id <= through)
   const ownTurns = turns.filter(({id, day}) => day <= until && (id === null || isInBatch(id)))
-  // A record may be subject to checks only for a while in the middle of the period. It then appears on neither the
-  // first nor the last date, so its ID is taken from the known change dates.
+  // Collect the records that are checked on the forecast's first or last day. Add those known to change in between,
+  // because a record that is checked only in the middle of the period would otherwise be missed.
   const ids = [...new Set([...idLists.flat(), ...ownTurns.flatMap(({id}) => id ?? [])])].filter(isInBatch)
   const spans = new Map<string, FactSpan[]>(ids.map((id) => [id, [{from: asOf, record: first.records.get(id)}]]))
 
@@ -131,8 +131,9 @@ function rulesThatMayChange(
   const event = nextEventDate(subject, snapshot)
   return rules.filter((rule) => {
     if (first.record?.occurrences?.[rule.id]?.length) return true
-    // The result of a recurring duty is undecided while the duty may have been performed before the office's records
-    // begin. Only a full `evaluateRecords` can tell when that ends, so such a rule is always included.
+    // Always include rules for recurring duties if the office's records have a start date. The duty may have been
+    // performed before that date, so its result stays undecided for a while. Only a full `evaluateRecords` can tell for
+    // how long.
     if (check.recordsBegin.has(subject.name) && rule.versions.some(({nextOn}) => nextOn.length > 0)) return true
     const day = safeRecheckDate(check, rule, snapshot, event)
     return day !== null && day <= until
@@ -143,12 +144,16 @@ function safeRecheckDate({periods}: CheckContext, rule: Rule, snapshot: FactsSna
   try {
     return nextRecheckDate(periods.get(rule.id) ?? [], snapshot, event)
   } catch {
-    // The check has already logged this rule's failure, and left its result undecided.
+    // Ignore the error. The regular compliance check has already logged that this rule throws, and has marked its
+    // result as undecided.
     return null
   }
 }
 
-/** The earliest breach among the occurrences of a record that are not breached yet. */
+/**
+ * Predicts a record's next breach of a rule, up to `until`. If the rule applies to the record several times, returns
+ * the earliest breach that has not already happened.
+ */
 async function nextBreach(check: CheckContext, ruleSubject: RuleSubject, rule: Rule, spans: FactSpan[], until: Day) {
   const split = spans.map(({from, record}) => ({from, occurrences: record ? splitByOccurrence(rule, record) : []}))
   const coming: PredictedBreach[] = []

@@ -3,7 +3,10 @@ import {getBuiltInLegalFacts, type LegalFact} from './legal-source.ts'
 
 type Language = Pick<ResultViewContext, 'lang' | 't'>
 
-/** The certainty levels of a legal statement at which nobody is known to have read a source document. */
+/**
+ * Each statement of law has a certainty level. These levels mean that nobody is known to have checked the statement
+ * against a source document.
+ */
 const unreadCertainties: readonly LegalFact['certainty'][] = ['recalled', 'doubtful', 'design']
 
 /**

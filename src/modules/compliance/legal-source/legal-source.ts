@@ -36,7 +36,10 @@ const factSchema = z.strictObject({
  */
 type PublicSource = {title: z.infer<typeof bilingual> | null; clause: string | null; address: string | null}
 
-/** A legal fact with the full names of its instruments and publications in place of their keys. */
+/**
+ * A statement of law that rules can cite by its code. The source files refer to laws and publications by short keys,
+ * which are expanded here to full names.
+ */
 export type LegalFact = Omit<z.infer<typeof factSchema>, 'sources'> & {sources: PublicSource[]}
 
 function readValidated<T>(file: string, schema: z.ZodType<T>): T {

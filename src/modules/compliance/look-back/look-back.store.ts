@@ -26,7 +26,10 @@ const viewConditions = {
   'known-now': sql`known_now in ('breached', 'missed')`,
 }
 
-/** Lists a date's results as known then and as known now, if either is breached, due or undecided. */
+/**
+ * Compares two views of compliance on a past date: the results stored at the time, and the results recalculated with
+ * what is known now. Includes only results that are breached, due or undecided in at least one view.
+ */
 export function compareResultsThenAndNow(
   db: Reader,
   visible: Expression<SqlBool>,

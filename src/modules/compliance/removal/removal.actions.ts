@@ -72,8 +72,8 @@ async function findRemovalCause(
   const isNew = breach.since >= check.asOf
   async function byLaw(cause: NonRecordRemovalCause) {
     const author = await findLawChangeAuthor(db, cause, ruleId, check.before.asOf ?? check.asOf)
-    // A breach is not logged if it first appeared today and was removed by a change of rules or settings that raised no
-    // alert. That combination means that the office is still being set up.
+    // Do not log the removal of a breach that first appeared today, if the rule or setting change that removed it
+    // raised no alert. This happens while the office is still being set up.
     if (isNew && !author) return null
     return !author && isDueToRelease(check, breach, cause)
       ? toRemovalCause('release', null, false)
@@ -85,8 +85,8 @@ async function findRemovalCause(
   const editor = await findLastRecordEditor(db, breach)
   const isLawNew = check.before.law[ruleId] !== check.law[ruleId]
   const isPeriod = breach.occurrence !== '' || check.subjects.some((each) => each.duty && each.subject.name === subject)
-  // The date on which the office's records begin decides which periods of a recurring duty are checked. If such a
-  // period's breach disappears after the configuration changed, that setting is taken as the cause.
+  // A setting says when the office began keeping records in Mukda, which decides the periods for which a recurring duty
+  // is checked. If a period's breach disappears after a configuration change, assume that this setting was the cause.
   if (isPeriod && isLawNew && (!found || (!editor && found.fingerprint === breach.fingerprint))) return byLaw('setting')
   const ofLaw = found && (isLawNew || !editor) && detectRuleOrSettingCause(breach, found)
   if (ofLaw) return byLaw(ofLaw)
@@ -96,19 +96,20 @@ async function findRemovalCause(
   if (cause === 'recorded' || cause === 'renewed') return editor && !isNew ? toRemovalCause(cause, editor, false) : null
   if (!editor && isRuleVersionReplaced(check, breach)) return byLaw('rule')
   if (!editor) return isLawNew && cause === 'redated' ? byLaw('holiday') : toRemovalCause('lapsed', null, false)
-  // No alert is raised for drafts or for a new office's historical data, which are briefly wrong while they are being
-  // entered.
+  // Raise no alert if an edit removes a brand-new breach that has no deadline, or whose deadline predates the office's
+  // records. Such breaches appear briefly while users are still entering a draft or historical data.
   const isBeingTyped = isNew && (dueOn === null || dueOn < (check.recordsBegin.get(subject) ?? ''))
   return toRemovalCause(cause, editor, !isBeingTyped)
 }
 
-/** Whether the version that found the breach is no longer among the rule's versions. */
+/** Whether the version of the rule under which this breach was found has since been changed or removed. */
 const isRuleVersionReplaced = ({periods}: CheckContext, {ruleId, fingerprint}: RuleResultTable): boolean =>
   !periods.get(ruleId)?.some((period) => period.fingerprint === fingerprint)
 
 /**
- * Whether a breach disappeared because a Mukda update changed the rule. This is asked when no user is known to have
- * changed it. The other possibility is an earlier change by the office that has only now come into force.
+ * Whether a breach disappeared because a new Mukda release changed the rule. Call this when no user is known to have
+ * changed the rule. The cause is then either a release, or a change that the office made earlier and that has only now
+ * taken effect.
  */
 function isDueToRelease(check: CheckContext, breach: RuleResultTable, cause: NonRecordRemovalCause): boolean {
   const {ruleId, asOf} = breach
@@ -119,8 +120,8 @@ function isDueToRelease(check: CheckContext, breach: RuleResultTable, cause: Non
 }
 
 /**
- * Whether the breach of a repeating duty disappeared because the user later recorded the duty as performed for another
- * interval. Such an entry shifts the deadlines of all following intervals.
+ * Whether a breach of a recurring duty disappeared because its deadline moved. This happens when a user records the
+ * duty as done in another interval, since that shifts the deadlines of all following intervals.
  */
 const isShiftedByAct = (breach: RuleResultTable, differing: ResultDifference['differing']): boolean =>
   breach.occurrence !== '' &&

@@ -13,8 +13,8 @@ export const listEarlierBreachReasons = (db: Reader, breach: RuleResultTable) =>
     .execute()
 
 /**
- * Returns the account that last changed the record since it was checked, or else the account that last made a bulk
- * change to its subject.
+ * Returns the account that last changed the record since its last compliance check. If there is none, returns the
+ * account that last made a bulk change to records of this type.
  */
 export async function findLastRecordEditor(db: Reader, {subject, subjectId}: RuleResultTable): Promise<string | null> {
   const marks = await db
@@ -29,8 +29,8 @@ export async function findLastRecordEditor(db: Reader, {subject, subjectId}: Rul
 }
 
 /**
- * Returns the account that made or proposed the latest change to a rule, setting or holiday since a date, according to
- * the alert that the change raised.
+ * Returns the ID of the account that last changed, or proposed changing, a rule, setting or holiday since a date. Such
+ * changes raise an alert, so the account is read from the latest alert.
  */
 export async function findLawChangeAuthor(
   db: Reader,
@@ -68,8 +68,8 @@ export const markRemovedBreachesAlerted = (db: Writer) =>
   db.updateTable('removedBreach').set({awaitsAlert: 0}).where('awaitsAlert', '=', 1).execute()
 
 /**
- * Lists the breaches that were removed in a period, or were due in it and removed later. `isKnown` says whether the
- * user may see the result.
+ * Lists the compliance breaches that were removed between `from` and `to`. It also includes breaches removed later
+ * whose duty was due in that period. `isKnown` says whether the user may see the compliance result.
  */
 export const listRemovalsInPeriod = (
   db: Reader,

@@ -14,7 +14,10 @@ declare module '#core' {
   }
 }
 
-/** The causes of removal in which the record is unchanged but is evaluated differently. */
+/**
+ * The reasons why a compliance breach can disappear without any edit to its record: a changed rule, setting or holiday,
+ * or a new Mukda release.
+ */
 export const nonRecordRemovalCauses = ['rule', 'setting', 'holiday', 'release'] as const
 export type NonRecordRemovalCause = (typeof nonRecordRemovalCauses)[number]
 
@@ -59,7 +62,10 @@ export function detectRuleOrSettingCause(
   return found.fingerprint !== breach.fingerprint || found.outcome === 'breached' ? 'rule' : null
 }
 
-/** Whether a rule is a recurring duty. Doing such a duty now remedies its breach and moves its deadline. */
+/**
+ * Whether a rule describes a duty that must be repeated regularly. Performing an overdue duty of this kind clears the
+ * breach and sets a new deadline.
+ */
 const isRecurringRule = ({versions}: Rule): boolean =>
   versions.some(
     ({nextOn, requires}) =>
@@ -70,9 +76,9 @@ const isRecurringRule = ({versions}: Rule): boolean =>
   )
 
 /**
- * Classifies the edit to a record that made its breach disappear. `earlier` holds the reasons that were stored for the
- * breach in previous checks. They are needed to notice a late date that was first erased and then entered again as an
- * earlier date.
+ * Works out what kind of edit to a record made its compliance breach disappear. `earlier` holds the failure reasons
+ * from previous checks. They reveal a two-step edit, in which a late date is first erased and then replaced by an
+ * earlier one.
  */
 export function classifyRecordChange(
   rule: Rule,
@@ -87,8 +93,9 @@ export function classifyRecordChange(
   const isRenewal = isRecurringRule(rule) && (!wasLate || failed.some(({fact}) => fact === 'asOf'))
   if (isRenewal && found.outcome !== 'undecided') return 'renewed'
   if (found.outcome !== 'met' && found.outcome !== 'due') return 'exempted'
-  // In a duty with several stages, recording the missing stage moves the deadline on to the next stage. That new
-  // deadline must not be mistaken for someone having changed a date (`redated`).
+  // A changed deadline normally means that someone edited a date ('redated'). But in a duty with several stages,
+  // recording the overdue stage also changes the deadline, to that of the next stage. Detect that case by checking
+  // whether a fact that failed before now has a new value.
   const lacking = new Map(failed.map(({fact, actual}) => [fact, String(actual)]))
   const isFilled = reasonsIn(found.grounds).some(
     ({fact, actual}) => fact in rule.subject.facts && lacking.has(fact) && lacking.get(fact) !== String(actual),

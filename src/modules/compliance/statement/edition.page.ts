@@ -33,7 +33,10 @@ export const describeStatementState = (
   t: Translate,
 ): string => (signedOn ? t('statement.signedOn', {day: signedOn}) : t(`statement.state.${state}`))
 
-/** The tables of `compliance/statement/_rules`. The rarer columns share one cell, so that a row fits a small screen. */
+/**
+ * Builds the tables of results per rule for the template `compliance/statement/_rules`. Less common counts, such as
+ * 'excepted' and 'undecided', share one cell so that a row fits a small screen.
+ */
 export const buildStatementRuleTables = (report: RuleReport, t: Translate) =>
   (['judged', 'enforced'] as const)
     .filter((part) => report[part].length > 0)
@@ -46,7 +49,10 @@ export const buildStatementRuleTables = (report: RuleReport, t: Translate) =>
       })),
     }))
 
-/** The state of a year's latest edition, its files and the next step, or null for a reader who may not read it. */
+/**
+ * Loads a summary of a year's compliance statement: the status of its latest edition, the print and workbook links, and
+ * the link to the next action. Returns null if the user may not read the statement.
+ */
 export async function loadYearStatementSummary({db}: Deps, {ability, t}: PageViewerContext, year: number) {
   const province = {unitId: await findRootUnitId(db)}
   if (!can(ability, 'read', statementSubject, province)) return null

@@ -53,7 +53,7 @@ export type StatementEdition = {
   version: number
 }
 
-/** What staff have written in an edition. */
+/** The texts that staff write by hand in one edition of a compliance statement, together with that edition's number. */
 export type StaffWrittenStatementTexts = Pick<
   StatementEdition,
   'edition' | 'reason' | 'conclusion' | 'remarks' | 'remedies'

@@ -126,7 +126,10 @@ async function withUnitNames(deps: Deps, db: Reader, groups: {groupId: string | 
   return groups.map(({groupId, tally}): ResultTally => ({...tally, unit: names?.get(groupId ?? '') ?? null}))
 }
 
-/** Describes every rule of the catalogue, so that the list says nothing about which rules have secret results. */
+/**
+ * Describes the rules for a compliance statement. Every rule is included, because leaving some out could reveal which
+ * rules have secret results.
+ */
 function describeRules(deps: Deps, {asOf}: ComplianceYear, listsEnforced: boolean): StatementRule[] {
   const catalogue = ruleCatalogueOnDate(deps, asOf)
   const allSubjects = listRuleSubjects(deps.modules)
@@ -216,8 +219,8 @@ export async function readVisibleFigures(
 }
 
 /**
- * Builds the figures of a user's extract: the counts of the results that the user may see, with notes on what is left
- * out.
+ * Builds the figures for a compliance statement that is limited to the results that one user may see. It includes notes
+ * that explain what is left out.
  */
 export async function loadStatementFiguresForUser(
   deps: Deps,

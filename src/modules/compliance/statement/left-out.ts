@@ -27,7 +27,8 @@ export async function loadRemovedBreaches(deps: Deps, db: Reader, {year, asOf}: 
     asOf,
   )
   const all = rows.filter(({isKnown}) => Number(isKnown))
-  // An office's own rule leaves the catalogue when it is revoked, so its title is then taken from its change.
+  // A rule that the office wrote and later revoked is no longer in the rule catalogue. Load the approved rule changes,
+  // which still hold its title.
   const changes = new Map((await listApprovedRuleChanges(db)).map((change) => [change.ruleId, change]))
   // A breach that was removed, came back and was removed again is still one breach.
   return [...new Map(all.map((row) => [formatResultKey(row), row])).values()].map((row) => {
@@ -82,8 +83,8 @@ export async function describeStatementScope({clock}: Deps, db: Reader, {year, a
 }
 
 /**
- * Describes, by authority, how many rules have results that the user cannot see. The count depends only on permissions,
- * so it reveals nothing about the records.
+ * Builds a note that counts the rules whose results the user may not see, grouped by the authority that issued each
+ * rule. The counts depend only on permissions, so they reveal nothing about the records.
  */
 export function summariseRulesHiddenFromUser(deps: Deps, ability: Ability) {
   const catalogue = currentRuleCatalogue(deps)

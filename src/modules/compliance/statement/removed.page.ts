@@ -12,8 +12,9 @@ import {nonSecretResultCondition} from './secrecy.store.ts'
 import {buildRemovedBreachRow} from './statement.ts'
 
 /**
- * Builds the page of a year's removed breaches. Oversight officers and auditors also see non-secret breaches outside
- * their access, without the record or unit.
+ * Builds the page that lists a year's compliance breaches that later disappeared from the results. Oversight officers
+ * and auditors also see breaches on non-secret records that they cannot open. For those, the record's name and unit are
+ * hidden.
  */
 export async function removedBreachesPage(deps: Deps, {ability, lang, t}: PageViewerContext, period: ComplianceYear) {
   const {db} = deps

@@ -53,8 +53,8 @@ export type RuleReportRow = RuleReport['judged'][number]
 export const failureReportSections = ['law', 'practice', 'older'] as const
 
 /**
- * Builds the tables of a statement, with one line for each rule. A breach of a rule that Mukda enforces is listed under
- * `law` or `practice` like any other.
+ * Builds the tables of a compliance statement, with one row per rule. Breaches are listed under `law` or `practice`.
+ * Rules that Mukda itself enforces get no separate section for their breaches.
  */
 export function buildRuleReport(figures: StatementFigures, remedies: StatementRemedies, lang: Lang) {
   const t = translator(lang)
@@ -96,7 +96,10 @@ export const formatNonZeroCounts = (
     .map((column) => t('statement.namedCount', {name: t(`statement.ruleColumn.${column}`), count: line[column]}))
     .join(t === translator('th') ? ' ' : ', ')
 
-/** The sentences with figures that always follow the conclusion, whatever staff have written there. */
+/**
+ * Builds the sentences that summarise a compliance statement's figures, such as the number of breaches. They are always
+ * printed after the conclusion that staff write.
+ */
 export function summariseStatementFigures(figures: StatementFigures, lang: Lang): string[] {
   const t = translator(lang)
   const {ofYear, olderOpen, olderPast} = splitTalliesByYear(figures)
@@ -123,7 +126,10 @@ export function summariseStatementFigures(figures: StatementFigures, lang: Lang)
   ]
 }
 
-/** Proposes the conclusion in Thai. It has no figures, so that an edited copy does not contradict later counts. */
+/**
+ * Drafts the compliance statement's conclusion in Thai. It contains no numbers, because a copy that staff have edited
+ * would not be updated when the counts change.
+ */
 export function proposeConclusion(figures: StatementFigures): string {
   const t = translator('th')
   const {ofYear, olderOpen} = splitTalliesByYear(figures)

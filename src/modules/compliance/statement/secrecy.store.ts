@@ -1,4 +1,4 @@
-// Divides results into open and secret ones, by their record and by their rule.
+// Decides which compliance results are confidential. That depends both on the record that was checked and on the rule.
 import {type Expression, sql} from 'kysely'
 import {compileSqlCondition, type Module, type Reader, recordKinds, type SqlCondition, type Subject} from '#core'
 import type {RuleSubject} from '#core/rules'
@@ -14,8 +14,8 @@ import {listRuleSubjects} from '../rule-subject.ts'
 const isOpenCommittee = sql`committee.kind <> 'fact-finding'`
 
 /**
- * For each record type that is only sometimes secret, a subquery that finds the record if it is not secret. A deleted
- * record may have been secret, so it counts as secret.
+ * Some types of record, such as resolutions, can be either secret or open. For each, this subquery returns a row only
+ * if the checked record is open. A deleted record returns no row, which is intended, because it may have been secret.
  */
 const nonSecretRecordQueries: Partial<Record<Subject, Expression<unknown>>> = {
   OrderLine: sql`select 1 from personnel_order_line as line join personnel_order on personnel_order.id = line.order_id
@@ -31,8 +31,9 @@ const nonSecretRecordQueries: Partial<Record<Subject, Expression<unknown>>> = {
 }
 
 /**
- * Whether all results of a subject are treated as secret. That includes a type that can be secret but has no entry in
- * `nonSecretRecordQueries`.
+ * Whether all compliance results for this type of record must be treated as secret. If only some records of a type are
+ * secret, `nonSecretRecordQueries` needs a query that tells them apart. Without one, all of that type's results count
+ * as secret.
  */
 export const areAllSubjectResultsSecret = (modules: readonly Module[], {secret, record}: RuleSubject): boolean =>
   secret === true ||
@@ -66,7 +67,10 @@ export function disciplinaryRuleIds(deps: LawDeps): string[] {
  */
 const readsFact = (content: string, name: string): boolean => new RegExp(`"${name}"(?!:)`).test(content)
 
-/** The condition on `rule_result` for the results that the office's statement counts. */
+/**
+ * Builds the SQL condition that selects the non-secret rows of `rule_result`. These are the results counted in the
+ * office's compliance statement.
+ */
 export function nonSecretResultCondition(db: Reader, deps: LawDeps): SqlCondition {
   const {modules} = deps
   const parts = listRuleSubjects(modules)
@@ -81,7 +85,8 @@ export function nonSecretResultCondition(db: Reader, deps: LawDeps): SqlConditio
 }
 
 /**
- * The SQL condition for the results in the secret annex, optionally limited by a user's visibility condition `among`.
+ * The SQL condition for confidential compliance results, which belong in the compliance statement's secret annex. Pass
+ * `among` to limit them to the results that a user may see.
  */
 export const secretResultCondition = (db: Reader, deps: LawDeps, among?: SqlCondition): SqlCondition =>
   compileSqlCondition(db, sql`(not ${nonSecretResultCondition(db, deps)} and ${among ?? sql`1 = 1`})`)

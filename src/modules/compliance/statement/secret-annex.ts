@@ -1,4 +1,5 @@
-// The secret annex of an edition. Every edition has one, whether or not there are secret matters.
+// Builds the annex of a compliance statement that reports on secret records. Every edition of the statement has this
+// annex, even if there is nothing secret to report.
 import {type Deps, translator} from '#core'
 import {loadOfficeNames} from '#services/approvals'
 import type {PageViewerContext} from '#web'

@@ -1,5 +1,5 @@
-// The schema of the figures that a compliance statement freezes when it is proposed.
-// Roles are plain strings here, because a statement outlives the list of roles.
+// The schema of the figures saved with a compliance statement when it is submitted for approval. Roles are plain
+// strings, because an old statement may name a role that no longer exists.
 import {z} from 'zod'
 
 const inBothLanguagesSchema = z.object({en: z.string(), th: z.string()})

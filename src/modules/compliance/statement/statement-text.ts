@@ -1,4 +1,5 @@
-// Writes the Thai text of the office's statement, of its secret annex and of a reader's extract.
+// Writes the Thai text of the office's compliance statement and its secret annex. Also writes the extract, which covers
+// only what one user may see.
 
 import {z} from 'zod'
 import {translator} from '#core'
@@ -71,7 +72,10 @@ function ruleTable(
   }
 }
 
-/** Counts the removed breaches by rule and cause. */
+/**
+ * Builds the statement's table of results that no longer count as breaches. Each row gives a rule, the reason why its
+ * breaches were removed, and their number.
+ */
 function removalTable({removals}: StatementFigures): DocumentBlock {
   const described = removals.map((removal) => buildRemovedBreachRow(removal, 'th'))
   const groups = Map.groupBy(described, ({rule, cause}) => `${rule}\n${cause}`)

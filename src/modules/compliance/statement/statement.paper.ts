@@ -1,4 +1,4 @@
-// The statement as a document, and the request to sign it.
+// Builds the printed compliance statement, and the approval request for signing it.
 import {canSome, type Deps, type Reader, translator} from '#core'
 import {
   type ApprovalKind,
@@ -85,14 +85,20 @@ export function buildPrintedStatement(
   }
 }
 
-/** The figures as they were proposed or, for a draft, as they are today. */
+/**
+ * Returns the figures for one edition of the compliance statement. A submitted edition uses the figures saved at
+ * submission, and a draft uses current data.
+ */
 export const loadStatementEditionFigures = async (
   deps: Deps,
   db: Reader,
   {figures, fiscalYear}: StatementEdition,
 ): Promise<StatementFigures> => (figures ? readStatementFigures(figures) : readOfficeFigures(deps, db, fiscalYear))
 
-/** Lists how today's records differ from the frozen figures of an edition. A draft has no differences. */
+/**
+ * Compares the figures saved with an edition of the compliance statement against today's figures, and lists the
+ * differences. A draft has no saved figures, so its list is empty.
+ */
 export const compareEditionWithRecords = async (deps: Deps, db: Reader, row: StatementEdition, lang: 'th' | 'en') =>
   row.figures
     ? compareFigures(readStatementFigures(row.figures), await readOfficeFigures(deps, db, row.fiscalYear), lang)

@@ -61,8 +61,9 @@ export const statementRoutes: PageRouteRegistrar = (router, deps) => {
 }
 
 /**
- * Decides what a year's address shows. Readers of the office's statement get the last signed edition, or else the one
- * that is being prepared. Everybody else gets an extract, as does whoever asks for `?scope=own`.
+ * Chooses which compliance statement to show for the year in the URL. Users who may read the office's full statement
+ * get its latest signed version, or the draft if none is signed. Other users get an extract limited to what they may
+ * see. Anyone can request that extract with `?scope=own`.
  */
 async function loadYear(ctx: Ctx, deps: Deps) {
   const {db} = deps

@@ -1,4 +1,4 @@
-// Counts the results that a year's statement is about.
+// Queries that count compliance check results for the annual compliance statement.
 import {type Expression, type Kysely, type SqlBool, sql} from 'kysely'
 import {cached, type Database, type Reader, type SqlCondition} from '#core'
 import {type Day, fiscalYearEnd, fiscalYearStart} from '#thai'
@@ -19,7 +19,8 @@ type Period = Omit<ComplianceYear, 'checkedAt'>
 type Flag = 'isOlder' | 'isExcepted' | 'isLate' | 'isOpen' | 'isLater' | 'isDraft'
 
 /**
- * The count of one group of results. `groupId` is the ID of the unit or of the record, whichever they were grouped by.
+ * The number of compliance results in one group. `groupId` is a unit's ID when the results are grouped by unit, and a
+ * record's ID when they are grouped by record.
  */
 export type ResultGroup = YearlyRuleOutcomeCount & Record<Flag, number> & {subject: string; groupId: string | null}
 
@@ -55,7 +56,10 @@ function currentResults({year, asOf, source}: Period, isDraft: SqlCondition): So
   }
 }
 
-/** Whether the same record and rule have a current result, called `other`, that meets the condition. */
+/**
+ * Builds an SQL test for whether a current compliance result exists for the same record and rule as the outer query's
+ * row. That result must also meet `condition`, which refers to it by the alias `other`.
+ */
 const hasCurrent = (condition: Expression<unknown>) => sql<SqlBool>`exists (select 1 from rule_result as other
   where other.subject = rule_result.subject and other.subject_id = rule_result.subject_id
   and other.rule_id = rule_result.rule_id and (${condition}))`
@@ -70,23 +74,24 @@ function yearEndResults(db: Reader, {year, asOf, source}: Period, isDraft: SqlCo
   const ownDay = isSeparate ? sql`rule_result.counts_on` : sql`coalesce(rule_result.counts_on, rule_result.due_on)`
   const foundDay = isSeparate ? sql`rule_result.day` : sql`rule_result.since`
   const isSameOccurrence = sql`other.occurrence = rule_result.occurrence`
-  // Decides whether the year-end result and the current result (`other`) are about the same instance of a duty. Their
-  // `occurrence` keys may differ: a result from before the rule had one result per repetition has an empty key, or the
-  // key of the repetition that took it over.
+  // Whether the year-end result and the current result (`other`) concern the same instance of a recurring duty.
+  // Comparing their `occurrence` keys is not enough, because some rules used to store one result for all instances.
+  // Such an old result has an empty key, or the key of the instance that inherited it.
   const isSameDuty = sql`(${isSameOccurrence} or rule_result.occurrence = '' or other.occurrence = ''
     or other.counts_on = ${ownDay} or rule_result.outcome <> 'breached')`
   const todaysDay = countingDateSql('other')
-  // A breach without a date of its own still counts against its year after it has been corrected, unless the correction
-  // is dated within that year.
+  // Whether a current result (`other`) takes the place of this year-end result in the year's count. Take a year-end
+  // breach that has no date of its own and has since been fixed. It is replaced only if the fix is dated within that
+  // year, and otherwise still counts as a breach.
   const isCountedToday = sql`${isSameDuty} and ${todaysDay} <= ${asOf}
     and (${ownDay} is not null or other.outcome = 'breached' or ${todaysDay} >= ${fiscalYearStart(year)})`
-  // Some recurring duties have a single result instead of one per period. Their current result is about the next
-  // period, not the one that was checked at the year's end.
+  // Detect a recurring duty that reuses one result row for all periods. That row now describes the next period, rather
+  // than the period that was checked at the end of the year.
   const isRenewed = sql`(other.occurrence = '' and other.next_on is not null)`
   const isDatedToday = sql`${isSameOccurrence} and not ${isRenewed}
     and (${ownDay} is not null or (other.outcome = 'breached' and other.counts_on is not null))`
-  // An earlier Mukda release stored one result where there is now one for each repetition of the duty. The new results
-  // cover the duty's whole history, so they replace the old one.
+  // Older Mukda releases stored one result, with an empty `occurrence`, for all instances of a recurring duty. If the
+  // duty now has a result per instance, those cover its whole history and replace the old result.
   const isSplit = sql`rule_result.occurrence = '' and other.occurrence <> ''`
   const isReplaced = hasCurrent(
     sql`other.outcome <> 'not-applicable' and ((${isCountedToday}) or (${isDatedToday}) or (${isSplit}))`,
@@ -95,8 +100,9 @@ function yearEndResults(db: Reader, {year, asOf, source}: Period, isDraft: SqlCo
     and (other.late = 1 or (other.outcome in ('met', 'due') and ${ownDay} is not null))`)
   return {
     from,
-    // If the year's last day was checked retrospectively, only the breached and due results of that check are added.
-    // Its other results either also exist among the current results, or are about records that are no longer checked.
+    // `isSeparate` means that these results come from a check that was run later, as of the year's last day. Count only
+    // its 'breached' and 'due' results. The rest are either among the current results already, or concern records that
+    // are no longer checked.
     where: [
       ...where,
       sql`not ${isReplaced}`,
@@ -129,7 +135,10 @@ async function countSource(db: Reader, among: SqlCondition, {year, asOf}: Period
   return (await query.execute(db as Kysely<Database>)).rows
 }
 
-/** Counts what was due or done in the year, and the breaches of earlier years. */
+/**
+ * Counts the compliance results for a year's statement. They cover the duties that were due or performed in that year,
+ * and the breaches from earlier years.
+ */
 export const countStatementResults = cached(
   async (
     db,

@@ -1,4 +1,5 @@
-// The figures of a statement of compliance, and the sums that its page, document and workbook show.
+// Defines the data in the office's yearly compliance statement, and calculates the totals for its page, printed
+// document and workbook.
 import {type Role, type Translate, translator} from '#core'
 import {isLegalBasisUnconfirmed, type LegalBasisCertainty} from '#core/rules'
 import {type AssertSchemaAccepts, createImmutableJsonReader} from '#lib'
@@ -14,7 +15,10 @@ export const inBothLanguages = <T>(write: (t: Translate, lang: Lang) => T): InBo
   en: write(translator('en'), 'en'),
 })
 
-/** What a statement prints about a rule. It is frozen with the figures, because rules change. */
+/**
+ * The details of a rule that a compliance statement prints. They are saved together with the statement's figures,
+ * because the rule may change later.
+ */
 export type StatementRule = {
   id: string
   authority: string
@@ -24,7 +28,7 @@ export type StatementRule = {
   remedy: InBothLanguages
   enforced: InBothLanguages | null
   keepers: Role[]
-  /** The rule is listed even if it has no result in the year. */
+  /** If true, the compliance statement lists this rule even in a year in which it has no results. */
   isAlwaysListed: boolean
 }
 
@@ -35,14 +39,16 @@ export type StatementRule = {
  */
 export const breachStates = ['late', 'open', 'past'] as const
 
-/** The count of one rule's results that share a status, flags and unit. */
+/**
+ * One row of a grouped count of compliance results. Results are grouped by rule, status, unit and the four `is…` flags.
+ */
 export type ResultTally = {
   ruleId: string
   status: 'met' | 'due' | 'undecided' | (typeof breachStates)[number]
   /** Whether the failure concerns only a good practice or an office-defined value, and breaks no known law. */
   isPractice: boolean
   isExcepted: boolean
-  /** The breach belongs to an earlier year. */
+  /** Whether the counted breaches belong to a year before the one that the statement covers. */
   isOlder: boolean
   /** Whether the counted records are each about one person. Naming a small unit could then identify that person. */
   isPersonal: boolean
@@ -69,8 +75,8 @@ export type StatementFigures = Omit<ComplianceYear, 'checkedAt'> & {
   rules: StatementRule[]
   tallies: ResultTally[]
   /**
-   * What an extract leaves out although the user's result lists show it: warnings on drafts, and the results of
-   * disciplinary rules.
+   * Counts of the results that the user sees in the compliance lists, but that an extract of the statement omits. These
+   * are warnings about drafts and results of disciplinary rules.
    */
   leftOut?: ResultTally[]
   removals: StatementRemoval[]
@@ -84,7 +90,10 @@ export const readStatementFigures = createImmutableJsonReader(
   statementFiguresSchema,
 ) as ReadStatementFigures
 
-/** The owners and remedies that staff have written in place of the proposed ones, by rule id. */
+/**
+ * For each rule ID, the responsible party and the corrective action that staff entered in the compliance statement.
+ * They replace the ones that Mukda suggests.
+ */
 export type StatementRemedies = Record<string, {owner: string | null; remedy: string | null}>
 
 /**
@@ -93,7 +102,10 @@ export type StatementRemedies = Record<string, {owner: string | null; remedy: st
  */
 export const statementColumns = ['checked', 'met', 'due', 'breached', 'missed', 'excepted', 'undecided'] as const
 
-/** The count columns of the tables by rule. Breaches are divided by status here, and not into law and practice. */
+/**
+ * The count columns of the statement's tables that have one row per rule. These tables split breaches by their status,
+ * whereas `statementColumns` splits them into breaches of law and of good practice.
+ */
 export const ruleTableCountColumns = ['checked', 'met', ...breachStates, 'excepted', 'due', 'undecided'] as const
 export const breachAndExceptionColumns = [...breachStates, 'excepted'] as const
 
@@ -164,8 +176,8 @@ export function sumByRuleGroup(figures: StatementFigures, nameOf: (rule: Stateme
 }
 
 /**
- * Builds the statement's row for a breach that is no longer reported. The `record` field holds only a placeholder, and
- * exists for compatibility with API clients.
+ * Builds the compliance statement's row for a breach that was found earlier but has since disappeared from the results.
+ * `record` is only a placeholder, kept for compatibility with API clients.
  */
 export function buildRemovedBreachRow({title, isPractice, cause, removedOn, againSince}: StatementRemoval, lang: Lang) {
   const t = translator(lang)

@@ -95,7 +95,10 @@ function rowEntry(row: ControlRowTable, at: number, canEdit: boolean, {lang, t}:
   }
 }
 
-/** Returns the warnings of an unsent assessment's page, for the head who signs it on paper. */
+/**
+ * Lists the warnings for an internal control assessment that has not been submitted, for example that it is overdue or
+ * incomplete. They are meant for the unit head who signs it on paper.
+ */
 async function draftWarnings({db, clock}: Deps, assessment: AssessmentTable): Promise<Message[]> {
   const report = await reportById(db, assessment.reportId)
   if (!report || !isControlReportOpen(report)) return [{key: 'control.problem.goneUp'}]

@@ -19,7 +19,10 @@ export const componentFields = mapControlComponents(() =>
   field.withSchema(field.textarea(maxLengths.component, {rows: 5, help: true}), optionalText(maxLengths.component)),
 )
 
-/** Builds the fields that report progress on last year's improvement. A row that had no improvement gets none. */
+/**
+ * Builds the form fields for reporting progress on the control improvement that was planned last year. `earlier` is
+ * that improvement's text. If it is null, the fields are left out.
+ */
 export const buildImprovementProgressFields = (earlier: string | null) => ({
   progress:
     earlier === null

@@ -134,8 +134,8 @@ const sheet = (which: PlanDocumentKind): DocumentTemplate => ({
 export const riskPlanPrintTemplates = {plan: sheet('plan'), results: sheet('results')}
 
 /**
- * Undoes the decision on a plan. Only a first approval can be undone, because the plan does not store what was approved
- * before a revision.
+ * Undoes the decision on a risk plan, so that the plan awaits approval again. The approval of a revision cannot be
+ * undone, because the previously approved content is not stored.
  */
 async function reopenPlan(tx: Tx, id: string): Promise<void> {
   const plan = await riskPlans.locked(tx, id, null)

@@ -266,8 +266,8 @@ export const amendmentWithdrawal = controlReports.withdrawal({
     const review = await findControlReview(tx.db, report.id)
     if (!before || !review) throw conflict('control.problem.noAmendment')
     const isVoid = review.state === 'void'
-    // Amending the report may have voided the auditors' review, which increments the review's version once. Any further
-    // increase means that the auditors have edited the review since.
+    // The amendment cannot be discarded if the auditors have edited their review since it began. The review's version
+    // shows this. Allow for one increment if the amendment itself voided the review.
     if (
       review.version !== before.review + Number(isVoid) ||
       before.agencies !== (await agencyVersions(tx.db, report.id))

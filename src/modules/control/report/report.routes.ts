@@ -60,7 +60,8 @@ const callFields = {
 }
 
 /**
- * Parses the ticked agencies, and allows none, because agencies that have begun their assessment stay included anyway.
+ * Parses the ids of the ticked agencies. An empty selection is valid, because agencies that have begun their assessment
+ * stay in the report anyway.
  */
 const optionalTickedIds = z
   .union([z.string(), z.array(z.string())])
@@ -81,8 +82,9 @@ async function agencyBoxes(db: Reader, provinceId: string, called: Awaited<Retur
 }
 
 /**
- * Returns the initial values of the merge form. The texts of agencies that were not merged before are appended to the
- * secretary's text, if they fit its length limit.
+ * Returns the initial values of the form that merges the agencies' assessments into one report. Each text field starts
+ * with the secretary's existing text. The answers of agencies not yet merged are appended, unless the field would
+ * become too long.
  */
 function mergeValues({sent, lines, ...report}: ReportTable & Awaited<ReturnType<typeof act.loadAssessmentsToMerge>>) {
   const merged = parseMergedReport(report)
@@ -90,7 +92,8 @@ function mergeValues({sent, lines, ...report}: ReportTable & Awaited<ReturnType<
   const known = new Set([...leftOut, ...(merged?.rows ?? []).map(({id}) => id)])
   const fresh = sent.filter((it) => !lines.some(({id, assessmentId}) => assessmentId === it.id && known.has(id)))
   const texts = mapControlComponents((name) => {
-    // An assessment that came by letter may have neither texts nor rows.
+    // Skip agencies that have no text for this control component. An agency that sent its assessment by letter may have
+    // no texts or risk rows in Mukda.
     const answers = fresh.flatMap((it) => (it[name] === null ? [] : `${it.agency}: ${it[name]}`))
     const all = joinNonEmptyLines(report[name], ...answers.filter((text) => !report[name]?.includes(text)))
     return all.length > maxMergedTextLength ? report[name] : all

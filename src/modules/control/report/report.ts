@@ -18,7 +18,10 @@ export const isControlReportOpen = ({state}: Pick<ReportTable, 'state'>): boolea
 export type MergedReport = {
   province: string
   rows: ControlFormRow[]
-  /** The IDs of the agencies' rows that were left out of the merge. */
+  /**
+   * The IDs of the rows in the agencies' internal control assessments that were not included in the province's combined
+   * report.
+   */
   leftOut: string[]
   sent: number
   /** The names of the agencies that had not submitted their assessment. */
@@ -49,8 +52,8 @@ type BeforeAmendment = {report: Partial<ReportTable>; agencies: string; review: 
 
 const verdicts = ['adequate', 'inadequate'] as const
 /**
- * Returns management's conclusion on internal control. It is null before the first merge, because the governor
- * certifies it and it must be chosen deliberately.
+ * Returns management's conclusion on whether internal control is adequate, or null until the agencies' reports have
+ * been merged. There is no default, because the governor certifies the conclusion and it must be chosen deliberately.
  */
 export const getManagementControlConclusion = (merged: MergedReport | null) =>
   merged && (merged.inadequate ? 'inadequate' : 'adequate')
@@ -68,8 +71,9 @@ export const getReportFirstSentDate = (report: ReportTable): Day | null =>
 export const controlReportFormNumbers = ['1', '4', '5', '6']
 
 /**
- * Returns the numbers of the forms that were sent with a report. A report made in Mukda defaults to all forms. For a
- * report from paper they are undefined until entered.
+ * Returns which official forms were sent with an internal control report, such as '4' for form ปค.4. If this was not
+ * recorded, a report prepared in Mukda is assumed to include them all. A report entered from paper gives undefined
+ * instead.
  */
 export function listSentFormNumbers(report: ReportTable): string[] | undefined {
   if (report.formsSent !== null) return readJson(report.formsSent)

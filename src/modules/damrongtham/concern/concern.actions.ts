@@ -44,7 +44,10 @@ export async function barPeopleFromMatter(
   return existing.length > before
 }
 
-/** Bars the people whom a new text mentions, except those whom the `former` text already mentioned. */
+/**
+ * Blocks access to a matter for the role holders whom `text` mentions. When a text is edited, pass its old version as
+ * `former`, so that only newly mentioned people are blocked.
+ */
 export async function barMentionedPeople(tx: Tx, matter: Matter, text: string, former = ''): Promise<void> {
   const holders = await listMatterRoleHolders(tx.db, tx.today)
   const known = buildAccessBarsFromMentions(former, holders)
@@ -91,7 +94,8 @@ export async function barPeopleInvolvedInMatter(
     (bar) => !isConfirmedAccessExclusion(bar),
   )
   const isConfirmed = (bar: MatterAccessBar) => answer.some((other) => isSameAccessBar(other, bar))
-  // A confirmed bar is updated in place, so that the history does not show it as lifted.
+  // People mentioned in the matter's text were barred from it provisionally. If the answer confirms such a bar, update
+  // its row. Replacing it would make the history show that the bar was lifted.
   for (const bar of mentioned.filter(isConfirmed))
     await matterBarredPeople.change(tx, bar, {why: 'named'}, 'barred', {
       unitId: matter.unitId,
@@ -126,7 +130,10 @@ export async function parseConcernCorrection(db: Reader, day: Day, matter: Matte
   return {lifted, answer, problems}
 }
 
-/** Adds bars, and lifts others with a reason. @throws Refusal not-found; forbidden; conflict; invalid */
+/**
+ * Updates who is barred from accessing a matter. Removing someone's bar requires a reason.
+ * @throws Refusal not-found; forbidden; conflict; invalid
+ */
 export async function correctPeopleBarredFromMatter(
   tx: Tx,
   id: string,

@@ -79,8 +79,9 @@ export function prefillPeopleConcernedForm(existingBars: readonly MatterAccessBa
 }
 
 /**
- * Converts typed names to bars. People with a relevant role are matched by account name first, because not all of them
- * are in the personnel register.
+ * Looks up the names typed into the form, one per line, and returns the entries that bar those people from the matter.
+ * Each name is first compared with the accounts in `holders`, because some of these users are not in the personnel
+ * register.
  */
 async function barsOnNames(where: ProvinceContext, holders: readonly MatterRoleHolder[], typed: string | null) {
   const names = [...new Set((typed ?? '').split('\n').map(cleanText))].filter(Boolean)
@@ -120,8 +121,8 @@ async function barsOnKin(
 export type InvolvedPeopleAnswer = {bars: MatterAccessBar[] | null; problems: Problem[]}
 
 /**
- * Converts the answer on whom a matter concerns to bars, and validates it. `existingBars` remain whatever the answer
- * is.
+ * Validates the answer to the form question 'Whom does this matter concern?'. Returns an access restriction (bar) for
+ * each person or position named. The restrictions in `existingBars` stay in force whatever the answer is.
  */
 export async function parsePeopleConcernedForm(
   where: ProvinceContext,

@@ -46,7 +46,10 @@ export async function redirectUnlessBarred(ctx: Ctx, deps: Deps, location: strin
     : redirectAfterChange(ctx, mattersPath, {key: 'concern.shutOut'}))
 }
 
-/** Builds the display list of bars without duplicates, because merged matters may each bar the same person. */
+/**
+ * Lists the people who are barred from seeing a matter, for display. Duplicates are removed, because several merged
+ * matters may each bar the same person.
+ */
 export const buildAccessBarListItems = (bars: readonly MatterAccessBarTable[], t: Translate) =>
   bars
     .filter((bar) => bars.find((other) => isSameAccessBar(other, bar)) === bar)
@@ -64,7 +67,8 @@ export const matterAccessBarsSection: MatterSection = async ({deps, matter, may,
     ...(matter.centreOnly === 1 ? ['centreOnly'] : []),
   ]
   const model = {notes: notes.map((name) => t(`concern.note.${name}`)), bars: buildAccessBarListItems(bars, t)}
-  // This is not the next step for a new matter, because triage asks the same question.
+  // If the text mentions a role holder, the suggested next step is to state whom the matter concerns. A new matter does
+  // not need this suggestion, because its triage form asks the same question.
   const next = isMatterOpen(matter) && matter.state !== 'new' && bars.some(({why}) => why === 'mentioned')
   return {
     aside: {view: 'damrongtham/concern/_panel', model},

@@ -21,7 +21,10 @@ export const matterBarredPeople = withEvents('matterBar', {
   unlogged: ['post', 'agencyId', 'accountId', 'officialId', 'why'],
 })
 
-/** Joins each bar to every matter that it covers: its own matter, and all matters merged with that one. */
+/**
+ * Builds a query that pairs each access bar (a person or position excluded from a matter) with every matter that it
+ * applies to. A bar applies to the matter for which it was created and to all matters merged with that one.
+ */
 const selectBarsWithMatters = (db: Reader) =>
   db
     .selectFrom('matterBar as bar')
@@ -31,7 +34,10 @@ const selectBarsWithMatters = (db: Reader) =>
       return join.on((on) => on.or([on('matter.id', '=', lead), on('matter.joinedToId', '=', lead)]))
     })
 
-/** Lists the bars that apply to a matter, including those of the matters merged with it. */
+/**
+ * Lists the access restrictions (bars) that exclude people from a petition, including those on the petitions merged
+ * with it.
+ */
 export function listMatterAccessExclusions(db: Reader, matterId: string): Promise<MatterAccessBarTable[]> {
   const lead = db
     .selectFrom('matter')
@@ -65,7 +71,10 @@ export const listMatterParties = async (db: Reader, matterId: string) =>
     .filter(({why, accountId, officialId}) => why === 'named' && (accountId ?? officialId) !== null)
     .map(({officialId, name}) => ({officialId, name}))
 
-/** Lists the matters that have a bar, among the given matters and the source matters of the given agenda items. */
+/**
+ * Finds the petitions (matters) to which someone is denied access. It searches the petitions in `ids`, and those that
+ * the agenda items in `itemIds` are about.
+ */
 export function listMattersWithAccessBars(db: Reader, ids: string[], itemIds: string[]) {
   const sources = db
     .selectFrom('agendaItem')
@@ -164,9 +173,9 @@ const officerBarredRecordsQuery = cachedQuery((db: Reader, lookup: BarLookup) =>
 )
 
 /**
- * Lists the records from which a user is barred. This runs whenever permissions are built, so a cheap query first rules
- * out the many users with no bar. If the user can read matters only by acting for another official, `standsInFor` lists
- * the mandates to do so.
+ * Lists the Damrongtham records that a user is barred from seeing. This runs whenever permissions are built, so it
+ * starts with a cheap check for any bar at all; most users have none. If the user can read matters only on another
+ * official's behalf, pass those delegations as `standsInFor`.
  */
 export async function listBarredRecords(
   db: Reader,

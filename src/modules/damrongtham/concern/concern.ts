@@ -1,5 +1,5 @@
-// Bars exclude the people whom a matter concerns. A barred person cannot see the matter, the matters merged with it, or
-// their letters and approval requests.
+// A bar denies access to a matter to someone whom the matter concerns. A barred person cannot see the matter, the
+// matters merged with it, or their letters and approval requests.
 import {lineOfCommand} from '#modules/integrity'
 import {matterPath} from '../matter/matter.ts'
 
@@ -9,7 +9,7 @@ declare module '#core' {
   }
 }
 
-/** The positions that the forms offer for barring, highest first. */
+/** The positions whose holders a user can exclude from seeing a matter, most senior first. */
 export const positionsExcludableFromMatter = [...lineOfCommand.toReversed(), 'centre-head'] as const
 type Post = (typeof positionsExcludableFromMatter)[number]
 
@@ -24,14 +24,14 @@ export type MatterAccessBarTable = {
   id: string
   matterId: string
   post: Post | 'unit-head' | null
-  /** For a bar on `unit-head`, the agency whose head is barred. */
+  /** If `post` is 'unit-head', the ID of the agency whose head is denied access to the petition. */
   agencyId: string | null
   accountId: string | null
   officialId: string | null
   name: string
   /**
-   * The reason for the bar. A `mentioned` bar was detected in the text, and lasts until the centre next states whom the
-   * matter concerns.
+   * Why the person is denied access to the matter. `mentioned` means that they were detected automatically in the
+   * matter's text. Such a bar lasts until staff next record whom the matter concerns.
    */
   why: 'named' | 'kin' | 'mentioned' | 'docket'
   recordedAt: string
@@ -85,7 +85,9 @@ export function filterUnbarredHolders(
 
 export const isCentreStaff = ({role}: MatterRoleHolder): boolean => centreRoles.some((each) => each === role)
 
-/** Whether these bars leave nobody of the centre who could work on the matter. */
+/**
+ * Whether these access bars exclude every member of the centre's staff, so that none of them could work on the matter.
+ */
 export const areAllCentreStaffBarred = (
   holders: readonly MatterRoleHolder[],
   bars: readonly MatterAccessBar[],

@@ -13,7 +13,10 @@ const postsAboveCentre = ['governor', 'deputy-governor', 'head-of-office'] as co
  */
 const falseGovernorMentions = /(?<!ร้อง)เรียน(ท่าน)?(รอง)?ผู้ว่า|ผู้ว่า(จ้าง|งงาน|คดี)/g
 
-/** Builds a bar for each holder of a position, or one bar without a person if the position is vacant. */
+/**
+ * Builds the records (bars) that deny the holders of a position access to a matter, one per holder. If the position is
+ * vacant, returns one bar that names only the position.
+ */
 export function buildPositionHolderAccessBars(
   holders: readonly MatterRoleHolder[],
   post: NonNullable<MatterAccessBar['post']>,

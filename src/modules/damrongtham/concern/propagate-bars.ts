@@ -1,5 +1,5 @@
-// Keeps bars in force when matters are merged, separated or proposed to committees, and backfills bars for existing
-// matters.
+// A bar denies one person access to a petition (matter). This file keeps bars in force when petitions are merged,
+// separated or proposed to committees. It also adds the missing bars to existing petitions.
 import {type RecordedEvent, type Tx, transact, yieldToEventLoop} from '#core'
 import {invalidateAllAbilities} from '#services/accounts'
 import {buildApprovalRequest, hashRequestContent, parseNamesAtSubmission, withdrawRequest} from '#services/approvals'
@@ -73,8 +73,8 @@ async function returnOutdatedLetters(tx: Tx, matterId: string): Promise<void> {
 }
 
 /**
- * A one-off job after the upgrade, which bars the people mentioned in existing matters. No one was asked whom those
- * matters concern.
+ * A one-off upgrade job that denies users access to existing petitions (matters) whose text mentions them. When those
+ * petitions were entered, the form did not yet ask whom they concern.
  */
 export const backfillMatterBars: JobRunner = async (deps, {caller, signal}) => {
   const holders = await listMatterRoleHolders(deps.db, deps.clock.today())

@@ -68,9 +68,9 @@ export const disputeRuleSubject: RuleSubject = {
     if (rows.length === 0) return []
     const law = await loadServiceCounterDeadlines(deps, db)
     const changedAt = await loadComplaintSheetEditTimes(db, pluckIds(rows.filter(hasUndatedNotices)))
-    // Infers a date by which the consumer had received the required notices. If the complaint sheet was last saved by
-    // the deadline, the notices ticked on it must have been given on time. A later save does not show when they were
-    // given, so no date is returned.
+    // Some complaint forms show that the consumer was given the required notices, but not when. If the form was last
+    // saved by the deadline, the notices must have been on time, so return the date of that save. A later save proves
+    // nothing, so return undefined.
     function provenNoticeDay({id, recordedAt, receivedOn}: NumberedDispute) {
       const savedOn = bangkokDay(changedAt.get(id) ?? recordedAt)
       return savedOn <= (law.dueOn('notices', {receivedOn}) ?? '') ? savedOn : undefined

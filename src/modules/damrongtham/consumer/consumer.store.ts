@@ -59,7 +59,8 @@ export const disputeRecordKinds: Record<string, RecordKind> = {
       canSome(ability, 'read', matterSubject)
         ? withMatter(db).select('consumerDispute.id').where(matterAccessCondition(ability, 'read'))
         : null,
-    // This permission serves only the compliance overview. Access to an individual dispute follows from its matter.
+    // This `read` permission is used only by the compliance overview. Whether a user may open a particular consumer
+    // dispute depends on their access to the matter (petition) that it belongs to.
     abilities({allow, has}) {
       if (has('centre-head', 'centre-officer', 'governor', 'deputy-governor', 'head-of-office'))
         allow('read', disputeSubject)
@@ -78,7 +79,10 @@ export const listMediations = (db: Reader, ids: readonly string[]) =>
     .orderBy('round')
     .execute()
 
-/** Finds the mediation meeting of a round, even if it was withdrawn, because the next invitation reuses its row. */
+/**
+ * Finds a consumer dispute's mediation meeting by its sequence number (`round`). Withdrawn meetings are included,
+ * because a new invitation for that round reuses the withdrawn meeting's row.
+ */
 export const findMediationByRound = (db: Reader, disputeId: string, round: number) =>
   db
     .selectFrom('mediation')
@@ -104,7 +108,10 @@ export function loadDisputesForRuleCheck(db: Reader, which: RecordBatchSelector)
   return readBatch(all, 'matter.id', which)
 }
 
-/** Returns the instant at which the sheet of each dispute was last changed. Unchanged sheets are left out. */
+/**
+ * Returns when each consumer dispute's complaint form was last edited, keyed by dispute ID. Disputes whose form was
+ * never edited are omitted.
+ */
 export async function loadComplaintSheetEditTimes(db: Reader, ids: string[]): Promise<Map<string, string>> {
   if (ids.length === 0) return new Map()
   const events = await db

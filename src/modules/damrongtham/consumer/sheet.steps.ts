@@ -33,7 +33,10 @@ export function requireDispute({dispute}: DisputeCase) {
   return dispute
 }
 
-/** Returns the dispute's next step if the centre is handling the matter, and otherwise null. */
+/**
+ * Returns the next step in a consumer dispute. Returns null unless the Damrongtham complaints centre is handling the
+ * petition itself.
+ */
 export const findCentreNextDisputeStep = (it: DisputeCase) => (it.matter.state === 'ours' ? nextDisputeStep(it) : null)
 
 const hasName = ({matter}: DisputeCase) => matter.petitionerKind !== 'secret' && matter.petitionerKind !== 'unnamed'

@@ -29,8 +29,8 @@ export const numberedParagraphs = (lines: readonly string[]): DocumentBlock[] =>
   lines.map((line, at) => textBlock(`${at + 1}. ${line}`))
 
 /**
- * One part of a printed document. With `to` it is a letter from the province, and otherwise a record that its `signers`
- * sign.
+ * One part of a printed document, starting on a new page. If it has an addressee (`to`), it is printed as a letter from
+ * the province. Otherwise it is a written record with signature lines for `signers`.
  */
 export type ServiceCounterDocumentPart = {
   title: string
@@ -94,12 +94,15 @@ type Head = Omit<ServiceCounterDocumentPart, 'blocks' | 'signers'>
 export type CounterLetters = Omit<Wording, 'unitId'> & {heads: [Head] | [Head, Head]}
 
 /**
- * The context for building letters. `name` and `subjectId` identify the document in the archive. `on` is set when
- * rebuilding an earlier letter, which used the shipped wording.
+ * The context for building letters. `name` and `subjectId` identify the document in the archive. `on` is the date of a
+ * past letter that is being reconstructed. Such a letter uses Mukda's default text, not the office's edited text.
  */
 type LetterContext = DocumentContext & {name: string; subjectId: string; on: Day | undefined}
 
-/** Builds one or two letters, using the office's own wording where it has one. */
+/**
+ * Builds the print model of one letter, or of two that are printed together. If the office has edited the wording, that
+ * text replaces the standard one.
+ */
 export async function buildCounterLetters(
   deps: Deps,
   db: Reader,

@@ -58,8 +58,9 @@ function requireOffered<Case>(step: Step<Case>, it: Case): void {
 }
 
 /**
- * Runs a step on a locked case. The fields are parsed again under the lock, because their limits depend on the case and
- * an API client need not send a version.
+ * Performs a workflow step on a case that the caller has locked. The form input is validated again here, because what
+ * is valid depends on the case's current state. The version check alone would not catch a change, since API clients may
+ * omit the version.
  * @param version the locked record's version, or 0 if there is no record yet
  * @throws Refusal conflict, invalid
  */
@@ -103,7 +104,8 @@ export function buildCaseStepFormOptions<Case>(deps: Deps, keyPrefix: string, ta
   return {
     fields,
     requireOpen: ({step, it}: Loaded<Case>) => requireOffered(step, it),
-    // An unavailable step skips field validation, so that it is rejected as unavailable whatever was entered.
+    // If this workflow step is not currently available, skip field validation. The user is then told that the step is
+    // unavailable, instead of seeing field errors.
     adapt: ({step, it}: Loaded<Case>) => (step.offered(it) ? step.fields(it) : withoutValidation(step.fields(it))),
     values: ({step, it}: Loaded<Case>) => step.values?.(it),
     suggest: ({step, it}: Loaded<Case>, ctx: Ctx) => step.suggest?.(it, ctx),
@@ -206,8 +208,8 @@ export const correctionPaths = (under: string) => ({correct: `${under}/correctio
 type Dated = Day | null | undefined
 
 /**
- * Checks that a chain of dates is in chronological order. Entered dates are given as `[field, date]` and can get
- * errors, and plain dates are fixed bounds.
+ * Checks that a list of dates is in chronological order. Pass a date from the form as `[field, date]`, so that an error
+ * is reported on that field. A bare date is a fixed limit for the others, and never gets an error itself.
  */
 export function validateDateOrder(chain: readonly (Dated | [field: string, day: Dated])[]): Problem[] {
   const days = chain.map((each) => (Array.isArray(each) ? each[1] : each))

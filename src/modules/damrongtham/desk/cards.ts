@@ -18,7 +18,10 @@ export const centreOverviewCards: NonNullable<Module['overview']> = async ({db},
   return (await centreCards(db, await openMatterCountsQuery(db, reader.ability).execute(), reader)).slice(0, 1)
 }
 
-/** The open matters by state and, if there are any, the agencies that are late with their answers. */
+/**
+ * Builds the centre's dashboard cards. The first counts open matters by status. A second lists the agencies whose
+ * answers are overdue, if there are any.
+ */
 export async function centreCards(db: Reader, counts: {state: string; count: number}[], reader: PageViewerContext) {
   const {ability, today, t} = reader
   const heading = {id: 'matters', title: t('overview.matters.title'), href: matterListPath({state: 'open'})}

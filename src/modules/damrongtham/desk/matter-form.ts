@@ -45,8 +45,8 @@ export const idCheckboxesField = (label: string) =>
   )
 
 /**
- * Whether any field failed parsing. The action normally validates its own input, so a form runs that validation only
- * when an invalid field prevents the action from running.
+ * Whether any form field failed to parse, and so is undefined. In that case the form's action does not run, so the form
+ * must run the action's validation itself.
  */
 export const hasUnparsedField = (input: object): boolean => Object.values(input).includes(undefined)
 

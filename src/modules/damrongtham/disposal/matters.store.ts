@@ -91,8 +91,8 @@ async function destroyMatter(tx: Tx, id: string): Promise<void> {
   const {db} = tx
   const {ids} = (await loadJoinedGroupLookup(db))(id)
   const rows = await loadMatterRows(db, ids)
-  // The matter's access bars name people, so they are destroyed too. To keep those people out, only the centre may read
-  // what remains.
+  // The list of people barred from this matter contains names, so it is destroyed too. Those people must still be kept
+  // out. If anyone was barred, restrict the remaining record to the Damrongtham centre's staff.
   const readers = (await listMatterAccessExclusions(db, id)).length > 0 ? {centreOnly: 1} : {}
   await deleteResultFollowUps(tx, [...ids, ...pluckIds(rows.links)])
   await wipeDataAttachedToRecords(tx, {
@@ -104,7 +104,8 @@ async function destroyMatter(tx: Tx, id: string): Promise<void> {
     [referralEnclosureSubject]: pluckIds(rows.links),
     [referralEntrySubject]: pluckIds(rows.entries),
     [disputeSubject]: ids,
-    // Notifications and mediations have archived documents under their own IDs.
+    // The documents of notifications (`Telling`) and mediations are archived under those records' IDs, not the
+    // matter's, so they must be listed separately.
     Telling: [...new Set([...pluckIds(rows.tellings), ...(await handedOverLetterIds(db, ids))])],
     Mediation: pluckIds(rows.mediations),
   })

@@ -53,8 +53,8 @@ export function matterEntryRoutes(router: Routes, deps: Deps): void {
       }
       const {submission} = getCallerWithSubmissionId(ctx)
       if (!submission || !(await findMatterBySubmission(db, submission))) return listed
-      // This submission is already registered, so accept its values even if they have since been removed from the
-      // office's lists.
+      // This is a repeated submission of a petition that is already saved. Skip validating the selected options,
+      // because the office may have removed some of them since.
       return Object.fromEntries(
         Object.entries(listed).map(([name, {widget}]) => [name, field.custom(widget, z.string().catch(''))]),
       )
@@ -81,7 +81,8 @@ export function matterEntryRoutes(router: Routes, deps: Deps): void {
     },
     check: async (input, unitId, ctx) =>
       hasUnparsedField(input) ? (await validateNewMatter(reading(ctx), deps, unitId, input)).problems : [],
-    // Uses `handle` instead of `run`, so that a phone that resubmits a matter gets the receipt instead of a redirect.
+    // A mobile device may submit the same petition twice, and must get the receipt both times. This uses `handle`
+    // because `run` would answer the repeated submission with a redirect.
     handle: (unitId, input, {ctx}) =>
       transact(deps, ctx.state.caller, (tx) =>
         enterMatter(tx, deps, unitId, input, getCallerWithSubmissionId(ctx).submission ?? undefined),

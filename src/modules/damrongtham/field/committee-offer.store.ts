@@ -3,9 +3,9 @@ import {matterSubject, openMatterStates} from '../matter/matter.ts'
 import {matterOfferSubjects} from './committee-withdrawal.ts'
 
 /**
- * Lists the matters that can be proposed to a committee. With `ids`, returns those that are open or whose proposal can
- * still be withdrawn. With `most`, returns the latest open matters that had a site visit. Consumer disputes reach a
- * committee by their own procedure.
+ * Lists the matters that can be proposed for a committee's agenda. Consumer disputes are excluded, because they have
+ * their own procedure. With `{ids}`, returns those of the given matters that are open or have a proposal that can still
+ * be withdrawn. With `{most}`, returns up to that many of the newest open matters that had a site visit.
  */
 export function listMattersForCommittee(db: Reader, ability: Ability, which: {ids: string[]} | {most: number}) {
   const query = db

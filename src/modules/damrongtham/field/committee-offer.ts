@@ -50,8 +50,8 @@ export const matterAgendaProposalKind: AgendaProposalKind = {
     help: 'siteVisit.committee.help',
     async problem({db, keys}, id, note) {
       const petitioners = await listJoinedPetitioners(db, keys, {id, joinedToId: null})
-      // Ignore `mayShare` here. A petitioner's consent to be named covers only the agency that handles the matter, so a
-      // note to a committee must never name the petitioner.
+      // Ignore the petitioner's consent to be named (`mayShare`). It covers only the agency that handles the petition,
+      // so a note to a committee must never name the petitioner.
       return findPetitionerMentions(
         note,
         petitioners.map((each) => ({...each, mayShare: 0})),

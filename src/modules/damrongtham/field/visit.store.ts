@@ -7,7 +7,8 @@ export const siteVisits = withEvents('siteVisit', {
   of: 'matterId',
   event: 'damrongtham.matter',
   as: {place: 'visitPlace'},
-  // These texts are kept out of the audit trail, because the trail remains after a matter is handed over to HR.
+  // Log only the length of these texts. The audit trail remains after a matter is handed over to HR, and must not
+  // reveal these details then.
   long: ['place', 'coordinates', 'visitors', 'found'],
 })
 

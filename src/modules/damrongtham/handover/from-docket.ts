@@ -66,8 +66,8 @@ async function transferDocketToCentre(
     const matter = handover
       ? await matters.locked(tx, handover.matterId, null)
       : await createMatterFromDocket(tx, deps, part, title)
-    // A complainant who asked HR for confidentiality stays anonymous to the centre, unless the matter came from the
-    // centre.
+    // If the complainant asked HR for confidentiality, do not pass their identity to the Damrongtham complaints centre.
+    // The exception is a complaint that HR received from the centre in the first place.
     const identity = complainant.wantsSecrecy && !handover ? null : complainant.identity
     const sender = await copyComplainantToPetitioner(tx, deps, matter, {identity, receiptHash: complainant.receiptHash})
     const state = first ? ({state: 'joined', joinedToId: first.id} as const) : ({state: 'new'} as const)

@@ -97,7 +97,8 @@ export async function handOverMatter(
   for (const [at, {row, petitioner, written, files}] of all.entries()) {
     await eraseLetterContent(tx.db, await listLetterOwnerRecordIds(tx.db, row.id))
     for (const file of files) await removeFile(tx, file.id)
-    // The letters of these notifications stay in the archive, where no page shows them, until the matter is destroyed.
+    // Delete the records of the notifications sent to the petitioner. The archived letters themselves remain until the
+    // petition is destroyed, but no page shows them.
     for (const telling of await listPetitionerNotifications(tx.db, [row.id]))
       await petitionerNotifications.remove(tx, telling, 'emptied')
     for (const note of written) await matterNotes.remove(tx, note, 'emptied')
@@ -142,8 +143,8 @@ async function loadHandoverContent({db}: Tx, {keys}: Deps, row: MatterTable) {
 }
 
 /**
- * Collects the agencies' replies and the consumer dispute's details as text for the docket, because the original rows
- * become unreadable after the handover.
+ * Collects a matter's agency replies and any consumer dispute details as plain text, to be copied into HR's docket. The
+ * original records can no longer be read once the matter is handed over to HR.
  */
 async function collectRelatedTexts(db: Reader, id: string): Promise<string[]> {
   const texts: string[] = []

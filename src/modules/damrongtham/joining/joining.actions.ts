@@ -130,8 +130,9 @@ export async function separateMatter(tx: Tx, id: string, reason: string, partedO
 }
 
 /**
- * Makes a joined matter independent again, and voids the result that it shared with the leading matter. Its state
- * becomes `ours` if it had been triaged, and otherwise `new`. The caller must have locked the matter.
+ * Separates a petition (matter) from the main petition that it was joined to, and voids the result that it took from
+ * there. Its state becomes `ours` if it was already triaged, and otherwise `new`. The caller must hold the lock on the
+ * petition.
  */
 export async function detachJoinedMatter(
   tx: Tx,
@@ -173,8 +174,8 @@ export async function reassignLeadingMatter(tx: Tx, keys: Keys, matter: MatterTa
   if (matter.state === 'closed') await voidMatterResults(tx, newLeadId)
   for (const link of await listMatterReferrals(tx.db, matter.id)) {
     const isOthers = [newLeadId, ...otherIds].includes(link.originId)
-    // An unsigned referral written for the withdrawn matter ends with it. A sent referral continues without the
-    // petitioner's name.
+    // Move the referrals to the new lead matter, except unsigned drafts written for the withdrawn matter. A referral
+    // that was already sent for that matter is moved without the petitioner's name.
     if (link.past === 1 || (!isOthers && isDraftReferral(link))) continue
     const origin = isOthers ? {} : {originId: newLeadId, informant: 'blank' as const}
     await serviceLinks.change(tx, link, {matterId: newLeadId, ...origin}, 'followed')

@@ -15,8 +15,9 @@ const isReservedForHead = async (db: Reader, ability: Ability, matter: MatterTab
   !can(ability, 'settle', matterSubject, matter) && (await hasMatterRedactions(db, matter.joinedToId ?? matter.id))
 
 /**
- * Returns the accounts that may open the scans stored with an approval request, by the same rule as
- * `requireMatterLetterEditor`.
+ * Returns the IDs of the accounts that may open scans of a matter's signed letters. If the petitioner's identity is
+ * protected, these are the accounts that recently asked to reveal it; otherwise the result is 'all'. The same rule
+ * applies when editing the letters.
  */
 export async function listMatterScanReaders(
   {db, clock}: {db: Reader; clock: Deps['clock']},
@@ -58,8 +59,8 @@ export async function requireMatterLetterEditor(
   }
   return {
     record: {subject: matterSubject, subjectId: matterId, unitId: matter.unitId},
-    // Anyone who may edit these letters may also see the passages marked as withheld. Those passages contain only
-    // placeholders; the real values are stored encrypted elsewhere.
+    // Show all restricted passages to anyone who may edit these letters. This is safe because the passages contain only
+    // placeholders. The real values are stored encrypted elsewhere.
     may: () => true,
     checkText: (text) => validateAnonymousWording(text, people).map(({message}) => message),
     scanRefusal: await scanRefusal(),

@@ -1,4 +1,5 @@
-// The wordings and signed originals that belong to a matter's letters. A letter is stored under the id of its record.
+// Queries for the saved text and signed originals of a matter's letters. Each letter is stored under the ID of the
+// record that it is about, such as a referral or a mediation.
 import type {Reader, Writer} from '#core'
 import {pluckIds} from '#lib'
 import {matterSubject} from '../matter/matter.ts'
@@ -18,8 +19,8 @@ export const listLetterWordings = (db: Reader, subjectIds: string[]) =>
   db.selectFrom('documentWording').selectAll().where('subjectId', 'in', subjectIds).orderBy('id', 'desc').execute()
 
 /**
- * Returns the ID of the newest wording of these kinds, whether saved for this letter or for its unit, or '' if there is
- * none.
+ * Returns the ID of the most recently saved custom text for these document types, or '' if there is none. Both this
+ * letter's own text and its unit's default text are considered.
  */
 export async function findLatestLetterWordingId(
   db: Reader,
@@ -43,8 +44,8 @@ export const listSignedLetterOriginals = (db: Reader, subjectIds: string[]) =>
   db.selectFrom('signedOriginal').selectAll().where('id', 'in', editionIds(db, subjectIds)).execute()
 
 /**
- * Redacts phrases in letter wordings and signers' changes, leaving placeholders intact. Returns whether a wording
- * changed.
+ * Applies the redaction function `hide` to letters' custom wording and to the changes noted by their signers.
+ * Placeholders in braces are left intact. Returns whether any custom wording changed.
  */
 export async function redactLetters(db: Writer, subjectIds: string[], hide: (text: string) => string) {
   let hasChanged = false
@@ -64,7 +65,10 @@ export async function redactLetters(db: Writer, subjectIds: string[], hide: (tex
   return hasChanged
 }
 
-/** Deletes the wordings and the signers' changes, and detaches the scans. The caller removes the files. */
+/**
+ * Erases the content of these letters: their edited wording and the changes that signers made. Also unlinks the scans
+ * of the signed letters. The caller must delete the scan files.
+ */
 export async function eraseLetterContent(db: Writer, subjectIds: string[]): Promise<void> {
   await db.deleteFrom('documentWording').where('subjectId', 'in', subjectIds).execute()
   for (const {id} of await listSignedLetterOriginals(db, subjectIds))

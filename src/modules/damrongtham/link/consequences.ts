@@ -6,8 +6,8 @@ import {matterById} from '../tell/tell.store.ts'
 import {listReferralEntries, referralById} from './link.store.ts'
 
 /**
- * Lists a referral's derived values for the preview of a correction. Only the centre's staff (`isInside`) also see the
- * list of entries and the matter's status.
+ * Lists the referral's status and dates, so that a correction's preview can show how they would change. Staff of the
+ * Damrongtham centre (`isInside`) also see the referral's history entries and the matter's status.
  */
 export async function describeReferralCorrectionEffects(
   db: Reader,

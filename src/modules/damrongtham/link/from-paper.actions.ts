@@ -39,7 +39,8 @@ export async function recordImportedReferral(
   const row = {
     ...earlier,
     ...buildSentReferralColumns(sentOn, await loadReferralDeadlines(deps, tx.db)),
-    // Earlier reminders on paper are unknown, so the reminder period starts today.
+    // Mukda does not know which reminders were already sent to the agency on paper. The wait until the next reminder
+    // therefore starts today.
     lastNewsOn: tx.today,
     ...{unitId, matterId, originId: matterId, readyOn: matter.receivedOn, addressee, exempt, asked: exempt},
     ...{past: 0, hidden: 0, reminders: 0},

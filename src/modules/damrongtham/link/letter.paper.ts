@@ -130,7 +130,8 @@ async function drawLetter(deps: Deps, db: Reader, link: ReferralTable) {
   const frame = await buildLetterFrame(deps, db, link, (await buildReferralSignatureLines(deps, db, link)).lines)
   const model = {
     ...frame,
-    // A letter submitted under an earlier release keeps the letterhead that its signer saw.
+    // An approval request without a `draftCode` was submitted in an earlier Mukda release. Its letter keeps the
+    // letterhead used then, because that is what the signer saw.
     isOfficeLetter: frame.isOfficeLetter && (!request || parseNamesAtSubmission(request)?.draftCode !== undefined),
     title: markWithheld('title', ''),
     letter: link.letter,
@@ -152,8 +153,9 @@ async function drawLetter(deps: Deps, db: Reader, link: ReferralTable) {
 }
 
 /**
- * The template of the referral letter. The archived copy has only placeholders for the informant's encrypted details
- * and for the officer's text. That text is stored on the referral, where only a redaction can change it after signing.
+ * The template of the letter that refers a matter to an agency. In the archived letter, placeholders stand in for the
+ * informant's encrypted details and for the text that the officer wrote. The officer's text is stored on the referral
+ * instead, and after signing it can only be redacted.
  */
 export const referralLetterTemplate: DocumentTemplate = {
   name: referralDocumentType,
@@ -172,9 +174,9 @@ export const referralLetterTemplate: DocumentTemplate = {
 }
 
 /**
- * The template of the letter that reminds an agency to answer a referral. An issued reminder is archived under the ID
- * of its entry in the referral's log. A nightly job issues reminders, so staff edit the wording beforehand; passing the
- * referral's ID selects that upcoming reminder. The referral's title is inserted at display time.
+ * The template of the letter that reminds an agency to answer a referral. For an issued reminder, pass the ID of its
+ * entry in the referral's log. For the next reminder, pass the referral's ID, so that staff can edit the wording before
+ * the nightly job issues it. The referral's title is filled in when the letter is displayed.
  */
 export const referralReminderTemplate: DocumentTemplate = {
   name: 'link-reminder',
@@ -229,8 +231,8 @@ export async function buildRewordedReferralModel(deps: Deps, template: DocumentT
 }
 
 /**
- * Returns the letter's body, without the informant, for the signer to read on screen. Returns null unless the office
- * has customised the wording.
+ * Returns a referral letter's body for the signer to read on screen, with the complainant's details redacted. Returns
+ * null if the letter uses the standard wording.
  */
 export async function findRewordedReferralBody(deps: Deps, link: ReferralTable) {
   if (isImportedReferral(link) || !(await letterWordingId(deps.db, link))) return null
@@ -278,10 +280,10 @@ const routeTo = (office: Office): ApprovalRouteTemplate => ({
 })
 
 /**
- * The approval type for referral letters. The approval request stores only a hash of the letter (the draft code).
+ * The approval type for referral letters. A request stores only a hash of its letter (the draft code), not the content.
  * Approvers can read the request forever, but must lose access to the content if the matter is handed over to HR. The
- * letter's subject, addressee and text are shown only to users who can currently read the letter. They are omitted for
- * a confidential letter, because the covering memorandum is not marked confidential.
+ * subject, addressee and text are therefore shown only to users who may still read the letter. They are never shown for
+ * a confidential letter, because the request's memorandum is not marked confidential.
  */
 export const referralApprovalKind: ApprovalKind = {
   label: 'link.one',
@@ -294,7 +296,8 @@ export const referralApprovalKind: ApprovalKind = {
     const reference = matterNumber(await loadOriginMatter(db, link))
     const isSecret = (await listMatterAccessExclusions(db, link.matterId)).length > 0
     const letterWording = frozen ? frozen.letterWording : await letterWordingId(db, link)
-    // An approval request that predates custom wordings keeps its original last sentence.
+    // Choose how the memorandum's last sentence describes the letter to be signed. Approval requests submitted before
+    // letters had editable wording lack `letterWording`, and keep the old phrases.
     const [secret, ordinary] = letterWording === undefined ? ['หนังสือ', 'หนังสือแทนผู้ว่าราชการจังหวัด'] : ['หนังสือลับ', 'หนังสือ']
     const mark = calculateDraftCode(link, letterWording)
     const draftCode = frozen ? frozen.draftCode : mark
@@ -316,7 +319,8 @@ export const referralApprovalKind: ApprovalKind = {
     const link = await serviceLinks.one(db, ability, subjectId)
     const [last] = await listRecordDecisions(db, referralSubject, subjectId)
     if (!link || last?.id !== id || !parseNamesAtSubmission(last)?.draftCode) return []
-    // Unless the request is open or approved, the letter may have been rewritten since it was submitted.
+    // Quote the letter's addressee and title only while its approval request is open or approved. In any other state,
+    // the letter may have been rewritten since it was submitted.
     if (!['open', 'approved'].includes(last.state) || (await listMatterAccessExclusions(db, link.matterId)).length > 0)
       return []
     return [{kind: 'text', text: `ร่างหนังสือดังกล่าวมีถึง${link.addressee} เรื่อง ${link.title}`}]

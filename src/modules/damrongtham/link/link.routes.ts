@@ -132,8 +132,8 @@ function correctionRoutes(router: Routes, deps: Deps): void {
     adapt({entry, all, act, sentOn, reportedOn}) {
       const today = deps.clock.today()
       const receivedOn = all.find(({kind}) => kind === 'receipt')?.onDay ?? sentOn
-      // An agency enters a date only for its receipt. Its other entries are dated automatically, so their dates cannot
-      // be corrected.
+      // When an agency records its own actions on a referral, it types only the date on which it received the referral.
+      // Mukda dates its other entries automatically, so those dates cannot be corrected.
       const isCheck = entry.kind === 'accepted' || entry.kind === 'more'
       const ownDay = act?.isDated ? optionalBoundedActionDateField((isCheck && reportedOn) || sentOn, today) : null
       const paperDay = entry.onPaper ? boundedActionDateField(receivedOn, today) : ownDay

@@ -79,9 +79,9 @@ export const serviceLinks = entity('link', {
       const approvalRequests = {matter: referralDocumentType, unitId: {$in: centre}}
       allow(approvalSubmitterPermissions, 'Decision', approvalRequests)
       allow(['follow', 'record'], 'DecisionStep', approvalRequests)
-      // A referral letter is submitted to a deputy governor or the governor only when the matter concerns the usual
-      // signer, the Chief of the Provincial Office. Its approval steps must then be hidden from everyone who cannot
-      // read the matter.
+      // The Chief of the Provincial Office normally signs referral letters. A deputy governor or the governor signs
+      // only if the matter concerns the Chief, so the approval steps would give that away. Hide them from everyone who
+      // cannot read the matter.
       if (centre.length > 0) return
       if (has('front-office')) forbid(['follow', 'record'], 'DecisionStep', {matter: referralDocumentType})
       if (above.length === 0 && mandates().length > 0)
@@ -107,7 +107,8 @@ export const referralRecordKinds: Record<string, RecordKind> = {
   ...serviceLinks.record,
   [referralEnclosureSubject]: {
     label: 'link.field.enclosedFiles',
-    // The enclosures of an ended referral are unreadable, because it may have been sent to the wrong agency.
+    // Once a referral has ended, its enclosed files may no longer be opened. The referral may have been ended because
+    // it went to the wrong agency.
     readable: (db, ability) =>
       canSome(ability, 'open', referralSubject)
         ? selectVisibleLinks(db, ability).where('state', '<>', 'ended').select('link.id')

@@ -27,7 +27,8 @@ const maxReminderNumberLength = 60
  */
 async function archiveNumbered(tx: Tx, deps: Deps, template: DocumentTemplate, id: string, numbered: LetterNumbering) {
   const {letter, signedOn} = numbered
-  // A model archived by an earlier release lacks some fields that the current view needs.
+  // Letter data archived by an older version of Mukda lacks some fields that the current template needs. Build the data
+  // afresh to fill those gaps.
   const current = orNotFound(await template.draw(deps, tx.db, id)).model
   const archived = await loadLastEditionModel<object>(tx.db, template.name, id)
   const model = {...current, isOfficeLetter: false, ...archived, letter, date: formatDay(signedOn, 'th', 'long')}

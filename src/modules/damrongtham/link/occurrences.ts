@@ -1,5 +1,5 @@
-// Derives from a referral's entries which reminders the centre owed, and whether the referral ended with its answer
-// overdue.
+// Analyses the history of a petition that the Damrongtham centre referred to an agency. Works out when the centre
+// should have reminded the agency, and whether the agency's answer was overdue when the referral ended.
 import type {Occurrence} from '#core/rules'
 import {buildNumberedOccurrenceLabel} from '#modules/compliance'
 import type {Day} from '#thai'
@@ -23,7 +23,8 @@ function entryActDate(
   {matterClosedOn}: ReferralToEvaluate,
   {kind, onDay, firstIssuedOn}: ReferralToEvaluate['entries'][number],
 ): Day {
-  // The agency sees a reminder when Mukda issues it, even if the registry dates the letter later.
+  // Use the earlier of the entry's date and the date on which the action took effect. For example, the agency sees a
+  // reminder as soon as Mukda issues it, even if the registry gives the letter a later date.
   const otherDay = kind.startsWith('matter-') ? matterClosedOn : firstIssuedOn
   return otherDay && otherDay < onDay ? otherDay : onDay
 }
@@ -57,8 +58,9 @@ export function listReferralWaitingPeriods(link: ReferralToEvaluate, clock: Refe
 }
 
 /**
- * Picks, in order, the sent reminder that fulfils each required reminder. A sent reminder fulfils the next requirement
- * only if it is dated after the previous requirement's deadline.
+ * Picks the sent reminders that count as the required first reminder, second reminder and so on. A reminder counts only
+ * if it was sent after the previous one was due. Sending two before the first deadline therefore fulfils only one
+ * requirement.
  */
 function selectAnsweringReminders(
   reminders: readonly ReferralProgressEntry[],
@@ -77,8 +79,9 @@ function selectAnsweringReminders(
 type ReminderOccurrence = Occurrence & {entry: ReferralProgressEntry | undefined}
 
 /**
- * Lists the reminders that the centre had to send to an agency about a referral: those sent, those overdue and the next
- * one due. A sent reminder fulfils at most one requirement, and only within the same period of waiting for the agency.
+ * Lists the reminders that the centre must send while an agency has not answered a referral: those sent, those overdue
+ * and the next one due. Each period of waiting for the agency is counted separately. One sent reminder counts for at
+ * most one required reminder in its period.
  */
 export function listRequiredReminders(
   silences: readonly WaitingPeriod[],

@@ -5,7 +5,10 @@ import type {ReferralDeadlines} from './clock.ts'
 import {isReferralEntryTypeName} from './entry.ts'
 import type {ReferralEntryTable, ReferralEntryTypeName, ReferralTable} from './tables.ts'
 
-/** The referral columns that determine the effect of the next entry. */
+/**
+ * A referral's progress so far. These columns determine how the referral changes when the next event, such as an
+ * agency's report or a reminder, is recorded.
+ */
 export type ReferralProgress = Pick<
   ReferralTable,
   'state' | 'receivedOn' | 'countsFrom' | 'reportedOn' | 'lastNewsOn' | 'reminders'
@@ -80,7 +83,10 @@ export function buildSentReferralColumns(sentOn: Day, clock: ReferralDeadlines) 
   return {state: 'sent', sentOn, lastNewsOn: sentOn, countsFrom, dueOn: clock.dueAfter(countsFrom)} as const
 }
 
-/** Returns the changes that a stored entry makes to its referral. */
+/**
+ * Calculates how one entry in a referral's log changes the referral's columns. For example, a reminder entry adds one
+ * to `reminders`.
+ */
 export function replayReferralEntry(
   link: ReferralProgress,
   {kind, onDay, dueOn, onPaper}: ReferralProgressEntry,
@@ -93,8 +99,8 @@ export function replayReferralEntry(
 }
 
 /**
- * Replays a referral's entries, oldest first, to derive its state and dates. `lapsed` lists the centre's reviews of an
- * answer that no longer exists.
+ * Calculates a referral's state and dates by replaying its entries, oldest first. An entry that accepts an answer or
+ * asks for more is skipped if that answer no longer exists. The skipped entries are returned as `lapsed`.
  */
 export function deriveReferralProgress(
   start: ReferralTable,

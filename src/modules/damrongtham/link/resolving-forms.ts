@@ -31,7 +31,8 @@ const findAnswerForm: FormFinder = async ({id, state}, {deps: {db}, isPast}) => 
   const first = (await listReferralEntries(db, [id])).findLast(({kind}) =>
     ['answer', 'not-ours', 'ended'].includes(kind),
   )
-  // The centre corrects only the entries that it typed itself.
+  // Link to the correction form only if the complaints centre entered this entry itself, such as an answer received on
+  // paper. The centre may not correct what an agency entered.
   return first && (first.onPaper || first.kind === 'ended') ? `${referralEntryPath(id, first.id)}/correction` : null
 }
 

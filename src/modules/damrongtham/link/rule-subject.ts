@@ -8,8 +8,9 @@ import {findFormToFixReferralBreach} from './resolving-forms.ts'
 import {loadReferralsForRuleCheck} from './rule-subject.store.ts'
 
 /**
- * Calculates the due date of the next reminder. Each interval in `pauses` is counted from the due date of the previous
- * reminder.
+ * Calculates when the next reminder to an agency is due. `pauses` lists the days to wait before each reminder, counted
+ * from the previous reminder's due date. For example, with [15, 7] and one reminder sent, the next is due 22 days after
+ * `lastNewsOn`.
  */
 export const calculateReminderDueDate = (lastNewsOn: Day, sentCount: number, pauses: readonly number[]): Day =>
   pauses.slice(0, sentCount + 1).reduce(addDays, lastNewsOn)

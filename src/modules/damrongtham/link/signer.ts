@@ -15,8 +15,8 @@ import {filterUnbarredHolders, isRoleHolderBarredBy} from '../concern/concern.ts
 import {referralSignerPositions, referralSubject} from './link.ts'
 
 /**
- * Determines which position signs a matter's letters, and whom the matter concerns. `office` is null if it concerns
- * every possible signer.
+ * Chooses the position that signs a matter's letters, skipping signers who are themselves involved in the matter. Also
+ * returns who is involved. The chosen position, `office`, is null if every possible signer is involved.
  */
 export async function resolveMatterSigner(db: Reader, matterId: string, day: Day) {
   const bars = await listMatterAccessExclusions(db, matterId)
@@ -25,8 +25,8 @@ export async function resolveMatterSigner(db: Reader, matterId: string, day: Day
   const isConcerned = (office: string) =>
     bars.some(({post}) => post === office) ||
     (holders.some(({role}) => role === office) && !free.some(({role}) => role === office))
-  // Skip the deputy governor unless an unbarred user has that role, because a province may have no deputy governor. The
-  // other positions count as available even when vacant, because someone may be acting in them.
+  // A province may have no deputy governor, so choose that signer only if a user has the role and is not excluded from
+  // this petition. The other positions can be chosen even when vacant, because someone may be acting in them.
   const isAvailable = (office: string) => office !== 'deputy-governor' || free.some(({role}) => role === office)
   const office = referralSignerPositions.find((each) => !isConcerned(each) && isAvailable(each)) ?? null
   const heads = holders.filter(({role}) => role === 'unit-head')

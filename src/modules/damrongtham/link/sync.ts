@@ -50,8 +50,8 @@ async function endLink(tx: Tx, link: ReferralTable, kind: ReferralEntryTable['ki
 }
 
 /**
- * Moves a referral to another matter. If the same agency is already working on that matter, an unanswered referral
- * ends, so that the agency answers only once.
+ * Moves an agency referral to another petition (matter). If that petition already has an open referral to the same
+ * agency, the moved one is ended unless it was answered. The agency then has to answer only once.
  */
 async function moveLinkToMatter(tx: Tx, link: ReferralTable, matterId: string): Promise<void> {
   const matter = await matters.locked(tx, matterId, null)

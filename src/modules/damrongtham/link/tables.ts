@@ -62,7 +62,7 @@ export type ReferralTable = Recorded & {
   past: number
   /** 1 if the matter was handed over to HR, which hides the referral. */
   hidden: number
-  /** The date from which the centre could have sent the referral. */
+  /** The first date on which the complaints centre could have referred the petition to the agency. */
   readyOn: Day
   year: number | null
   number: number | null
@@ -115,10 +115,11 @@ export type ReferralEntryTable = Recorded & {
   letter: string | null
   dueOn: Day | null
   /**
-   * The agency that should have the referral instead: the one suggested on return, or the successor of a closed agency.
+   * The agency that should take over the referred petition. It is either the one suggested by the agency that sent the
+   * petition back, or the successor of an agency that has closed.
    */
   agencyId: string | null
   agencyName: string | null
-  /** The account to which the informant was revealed. */
+  /** If this row records that the petitioner's identity was revealed, the account of the user who saw it. */
   accountId: string | null
 }

@@ -38,7 +38,8 @@ async function loadList(ctx: Ctx, deps: Deps, person: string | null) {
   if (person !== null && caller.actor.token) throw forbidden('token.refused.closed')
   const params = person === null ? parseMatterListQuery(parseQueryParams(ctx)) : {}
   const source = matterListSource(deps.db, caller.ability, params, t)
-  // A search by petitioner has no URL of its own, so it offers no columns for sorting or counting.
+  // The results of a search by petitioner have no URL that a sorting or grouping link could point to. Both features are
+  // therefore turned off by passing no columns.
   const list = await applyListSortAndGrouping(ctx, person === null ? source : {...source, columns: []}, {
     pageSize: matterPageSize,
   })

@@ -24,8 +24,8 @@ const listColumns = [
 export type MatterListRow = Pick<MatterTable, (typeof listColumns)[number]>
 
 /**
- * Returns the permission to check when listing individual matters. `know` only lets a matter be included in a user's
- * totals, even if the user is barred from that matter, so it is replaced with the stricter `list`.
+ * Replaces the permission `know` with the stricter `list`, for queries that return individual matters. `know` is meant
+ * only for totals, and covers even matters from which the user is barred.
  */
 const toRowAction = (action: Action<'Matter'>) => (action === 'know' ? 'list' : action)
 
@@ -43,7 +43,10 @@ type Values = Record<string, string | number | undefined>
 
 const maxSearchWords = 5
 
-/** Converts the list's filters to query parameters. Lists with the same parameter names share one cached query. */
+/**
+ * Converts the matter list's filters to SQL parameter values. Requests that set the same filters share one cached
+ * query, even if the values differ.
+ */
 export function buildMatterQueryValues({q = '', year, state, district, ...same}: MatterListQuery): Values {
   const number = parseMatterNumber(q)
   const words = number ? [] : q.split(' ').filter(Boolean).slice(0, maxSearchWords)
@@ -139,7 +142,10 @@ export function listMattersByBlindIndex(db: Reader, ability: Ability, indexes: P
 
 const maxComparedMatters = 300
 
-/** The latest matters of a district and those without a place, with the beginning of their text. */
+/**
+ * Lists recent matters to compare for similar text, each with the start of its description. If a district is given,
+ * includes only matters in that district or with no district.
+ */
 export const listRecentDistrictMatters = (db: Reader, ability: Ability, district: string | null) =>
   selectVisibleMatters(db, ability)
     .select(sql<string>`substr(what, 1, ${sql.lit(maxSimilarityTextLength)})`.as('what'))

@@ -1,4 +1,5 @@
-// The derived values of a matter that correction forms preview before saving.
+// Previews the effects of correcting a matter, such as its new status and deadline. Correction forms show them before
+// the user saves.
 import type {Deps, Reader, Translate} from '#core'
 import type {Day} from '#thai'
 import type {LabelledDerivedValue} from '#web'

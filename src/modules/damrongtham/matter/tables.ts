@@ -45,7 +45,7 @@ export type MatterTable = Recorded & {
   outcome: MatterOutcome | null
   closedOn: Day | null
   joinedToId: string | null
-  /** The earlier matter that this one is about. */
+  /** The ID of an earlier matter (petition) that this one refers back to, if any. */
   aboutId: string | null
   /** The date on which the centre last recorded which officials the matter concerns, or null if it has not done so. */
   concernAskedOn: Day | null

@@ -97,7 +97,8 @@ export async function linkMatterToOuting(
 }
 
 /**
- * Changes the outing at which a matter was received, or unlinks the matter if `mobile` is null.
+ * Changes the mobile unit's outing at which a matter is recorded as received. `mobile` is the outing's id, or null to
+ * remove the link.
  * @throws Refusal not-found; forbidden; invalid
  */
 export async function changeMatterOuting(tx: Tx, matterId: string, mobile: string | null): Promise<void> {

@@ -54,8 +54,8 @@ export const outingsOfYear = (db: Reader, ability: Ability, year: number) =>
   listOutingsBetween(db, ability, fiscalYearStart(year), fiscalYearEnd(year))
 
 /**
- * Lists the matters received at these outings. Matters handed over to HR are excluded, because the village could
- * identify the complainant.
+ * Lists the matters that the mobile centre received on these village visits. Matters handed over to HR are excluded,
+ * because knowing the village could reveal who complained.
  */
 export const listOutingMatters = (db: Reader, ability: Ability, outingIds: readonly string[]) =>
   db

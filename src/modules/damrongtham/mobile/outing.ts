@@ -45,14 +45,17 @@ export type ServiceCounts = [service: string, count: number][]
 export const parseServiceCounts = ({served}: Pick<OutingTable, 'served'>): ServiceCounts => readJson(served ?? '[]')
 
 /**
- * Lists the services for an outing's form: the office's list, plus any delisted service that the outing has already
- * counted.
+ * Lists the services shown on the form for a mobile unit's outing. These are the services that the office currently
+ * offers, plus any discontinued ones for which this outing already has a count.
  */
 export const listOutingServices = (listed: readonly string[], outing: OutingTable): string[] => [
   ...new Set([...listed, ...parseServiceCounts(outing).map(([service]) => service)]),
 ]
 
-/** Derives a service's form key from its name, because its position in the list may change while the form is open. */
+/**
+ * Returns the form field key for one service that the mobile unit offers. It is a hash of the service's name rather
+ * than a list index, because the list may change while the form is open.
+ */
 export const deriveServiceFormKey = (service: string): string =>
   createHash('sha256').update(service).digest('hex').slice(0, 8)
 export const serviceCountFieldName = (service: string): string => `served-${deriveServiceFormKey(service)}`

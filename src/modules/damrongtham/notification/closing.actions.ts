@@ -72,7 +72,8 @@ export async function closeMatter(tx: Tx, deps: Deps, id: string, input: MatterC
       'telling.problem.day',
       !!closedOn && (closedOn > tx.today || closedOn < matter.receivedOn),
     ),
-    // A dispute that mediation did not settle must go to the sub-committee, so it cannot be closed as unsolved.
+    // A consumer dispute that has been through mediation cannot be closed as 'not solved'. If the mediation failed, the
+    // dispute must go to the sub-committee instead.
     ...fieldErrorIf('outcome', 'closing.problem.mediated', isMediated && input.outcome === 'not-solved'),
     ...validateMatterEnding(input, (await findResultNotification(tx.db, id)) !== undefined),
   ]
@@ -89,8 +90,8 @@ export async function closeMatter(tx: Tx, deps: Deps, id: string, input: MatterC
 }
 
 /**
- * Closes a matter that the caller has locked. If `channel` is set, a new result is also recorded as a notification to
- * the petitioner.
+ * Closes a matter (petition), which the caller must have locked. If `channel` is set and the result is new, also
+ * records that the petitioner was told of it through that channel.
  */
 export async function endMatter(
   tx: Tx,

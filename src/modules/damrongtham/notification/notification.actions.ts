@@ -200,15 +200,18 @@ export async function addOfficerNote(tx: Tx, deps: Deps, id: string, text: strin
   await addMatterNote(tx, deps, await matters.lockForUpdate(tx, id, 'edit', null), {kind: 'note', words: text, uploads})
 }
 
-/** Marks the notified result of a matter, and of the matters joined to it, as no longer current. */
+/**
+ * Marks the notifications that told petitioners a matter's outcome as no longer valid. Includes those of the matters
+ * joined to it.
+ */
 export async function voidMatterResults(tx: Tx, matterId: string): Promise<void> {
   for (const result of await listJoinedMatterResultNotifications(tx.db, matterId))
     await petitionerNotifications.update(tx, result, {stands: 0})
 }
 
 /**
- * Voids the notified results of those matters that have been referred to an agency again, because they will get a new
- * result.
+ * If one of these matters was referred to an agency again after the petitioner was told its result, marks that
+ * notification as no longer valid. The matter will get a new result.
  */
 export async function voidOutdatedResultNotifications(tx: Tx, matterIds: string[]): Promise<void> {
   for (const {matterId} of await listOutdatedResultNotifications(tx.db, matterIds))
@@ -235,8 +238,9 @@ async function changeNotification(
   const days = (await listPetitionerNotifications(tx.db, [matter.id])).flatMap(({onDay, withdrawnOn}) =>
     withdrawnOn ? [] : onDay,
   )
-  // If the matter's first-notification date is earlier than this notification, keep that date as a candidate. It may
-  // come from a notification that HR sent, which is not stored with the centre's notifications.
+  // `toldOn`, the date on which the petitioner was first notified, is recalculated as the earliest of `days`. Include
+  // its current value if that is earlier than the notification being changed. It may come from a notification sent by
+  // HR, which the centre's own list does not contain.
   if (matter.toldOn && matter.toldOn < row.onDay) days.push(matter.toldOn)
   await matters.change(tx, matter, {toldOn: days.sort()[0] ?? null}, 'changed', more)
 }

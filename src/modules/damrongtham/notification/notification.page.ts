@@ -21,8 +21,8 @@ import {
 } from './notification.ts'
 
 /**
- * Returns the closing note of a closed matter, or null if there is none, as when the closing text was recorded as a
- * notification.
+ * Returns the note written when a petition was closed. Returns null if there is no such note, for example because the
+ * closing text was saved as a notification to the petitioner instead.
  */
 export async function findMatterClosingText({db}: Pick<Deps, 'db'>, {id, state}: MatterTable): Promise<string | null> {
   const last = state === 'closed' ? (await listMatterNotesByKind(db, [id], ['closed', 'reopened'])).at(-1) : undefined

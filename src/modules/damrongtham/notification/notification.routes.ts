@@ -266,7 +266,8 @@ export function petitionerNotificationRoutes(router: Routes, deps: Deps): void {
     ...correctionForm(deps, notificationCorrection),
     fields: notificationCorrectionFields,
     adapt: ({receivedOn, entry: {way, what}}) => ({
-      // The date of a notification on the public page is set automatically, so it cannot be corrected.
+      // Hide the date field if the petitioner was notified through the public page. Mukda sets that date itself, so it
+      // cannot be corrected.
       onDay:
         way === 'page'
           ? null
@@ -284,7 +285,7 @@ export function petitionerNotificationRoutes(router: Routes, deps: Deps): void {
 }
 
 /**
- * Widget settings that keep the text field on the form, so that the user's input is shown again even if someone else
- * has completed the step meanwhile.
+ * Form settings that show just the text field. If someone else has completed the step in the meantime, the user can
+ * then still see the text that they typed.
  */
 const textOnlyWidgets = {words: {max: maxMatterTextLength, optional: false}}

@@ -38,7 +38,10 @@ export async function listJoinedMatterResultNotifications(db: Reader, matterId: 
   return (await listPetitionerNotifications(db, ids)).filter(({stands}) => stands === 1)
 }
 
-/** Lists the result notifications of those matters that have since been referred to an agency. */
+/**
+ * Lists the notifications that told a petitioner the result of one of these matters but are now outdated. A result is
+ * outdated if the matter has since been referred to an agency.
+ */
 export const listOutdatedResultNotifications = (db: Reader, matterIds: string[]) =>
   db
     .selectFrom('telling')
@@ -141,8 +144,8 @@ export const listUnnotifiedJoinedMatters = (db: Reader, ability: Ability, limit:
     .execute()
 
 /**
- * Lists the matters whose latest note is from the petitioner, and the closed matters whose petitioner has not been
- * notified of the result.
+ * Lists the matters whose petitioner is waiting to hear from the centre. Either the petitioner wrote the latest note,
+ * or the matter was closed and they have not been told the result.
  */
 export const listMattersAwaitingReply = (db: Reader, ability: Ability, since: Day, limit: number) =>
   editableMatters(db, ability)

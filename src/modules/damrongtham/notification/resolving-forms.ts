@@ -14,8 +14,9 @@ function routingPath(matter: MatterTable): string | null {
 }
 
 /**
- * Returns the correction form of a late notification whose date was entered by hand. Otherwise returns the form for
- * recording a notification, which can be backdated.
+ * Returns the URL of the form that fixes a missing or late notification to the petitioner. If a late notification has a
+ * manually entered date, this is the form to correct that notification. Otherwise it is the form to record a new one,
+ * which can be backdated.
  */
 async function findAnswerPath({id, toldOn}: MatterTable, {deps, isPast}: FormToFixBreachContext): Promise<string> {
   const tellings = isPast ? await listPetitionerNotifications(deps.db, [id]) : []

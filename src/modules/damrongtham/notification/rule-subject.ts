@@ -25,8 +25,8 @@ async function findMisrouted(
 ): Promise<Set<MatterToEvaluate>> {
   const topicsOn = (day: Day) => readSetting(db, 'centre.hrTopics', day)
   const topics = await topicsOn(today)
-  // Skip matters whose content was destroyed. The reason for not handing a matter to HR is stored in a note, and
-  // destruction deletes all notes.
+  // Find the matters whose topic belongs to HR and that have no recorded reason for staying at the centre. Skip
+  // destroyed matters, because any such reason was in a note and was deleted with the other notes.
   const suspects = matters.filter(
     ({topic, hasReason, destroyedOn}) => topics.includes(topic ?? '') && !hasReason && !destroyedOn,
   )

@@ -117,7 +117,8 @@ async function addRows(tx: Tx, deps: Deps, office: Office, fresh: OpenMatterRow[
 async function addRow(tx: Tx, deps: Deps, {unitId, lists, agencies}: Office, row: OpenMatterRow, number?: number) {
   const {reference, receivedOn, title, topic, subdistrict, toldOn, sentOn, letter, answeredOn} = row
   const {identity, columns} = buildPetitioner(readRowPetitioner(row))
-  // An unreferred matter whose topic may belong to HR waits for triage, visible only to the centre.
+  // Some topics may be HR's responsibility. A matter on such a topic still needs triage, unless it was already referred
+  // to an agency. Until triage, only the Damrongtham complaints centre can see it.
   const isSorted = sentOn !== null || !(await readSetting(tx.db, 'centre.hrTopics', tx.today)).includes(topic ?? '')
   const entry = {
     ...{unitId, receivedOn, title, topic, subdistrict, toldOn, urgent: 0, ...columns, ...(number && {number})},

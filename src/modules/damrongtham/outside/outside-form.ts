@@ -28,8 +28,8 @@ export type ImportedMatterRow = z.infer<typeof importedMatterSchema>
 export type ImportedMatterField = keyof ImportedMatterRow
 
 /**
- * Defines the import columns for an external system's workbook. `chosen` holds the headings that the office uses in its
- * own export to that system.
+ * Defines the columns for importing petitions from another system's spreadsheet. `chosen` holds the column headings
+ * that the office has set for its exports to that system.
  */
 export function buildExternalImportForm(
   system: string,

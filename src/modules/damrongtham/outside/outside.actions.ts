@@ -40,9 +40,9 @@ export async function upsertExternalNumber(
 }
 
 /**
- * Records that staff copied a matter by hand into an external complaint system, or changes the matter's number there.
- * `seen` is the version of the matter that was copied, or null. `was` is the version of the stored external number when
- * the form was opened, and detects concurrent edits.
+ * The input for recording that staff copied a matter by hand into an external complaint system, or for changing its
+ * number there. `seen` is the row version of the matter that they copied, or null. `was` is the row version of the
+ * external number when the form was opened, which detects concurrent edits.
  */
 export type ExternalNumberUpdate = {
   id: string

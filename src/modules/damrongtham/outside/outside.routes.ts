@@ -197,7 +197,8 @@ async function exportUnsyncedMatters(ctx: Ctx, deps: Deps): Promise<void> {
     const byMatter = Map.groupBy(unknown, ({matterId}) => matterId)
     const barred = new Set(pluckIds(await listMattersWithAccessBars(deps.db, pluckIds(some), [])))
     for (const row of some) {
-      // Restricted text is withheld, because a person who is barred in Mukda may have access to the external system.
+      // Leave the matter's text out of the export if someone is barred from the matter or only the centre may see it.
+      // Otherwise a person without access in Mukda might read it in the external system.
       const isWithheld = barred.has(row.id) || row.centreOnly === 1
       const hide = (text: string) =>
         isWithheld ? t('outside.withheld') : redactProtectedPetitioners(text, byMatter.get(row.id) ?? [])

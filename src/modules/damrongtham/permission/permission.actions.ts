@@ -137,7 +137,8 @@ export const permitStepWithdrawal = permitRequests.withdrawal({
   async apply(tx, request, {step, reason}: CaseStepWithdrawalInput, {deps}) {
     const more = {unitId: request.unitId, reason}
     const later = listChosenAndLaterSteps(listRecordedPermitSteps(await loadPermitCase(deps, tx.db, request)), step)
-    // No other step depends on a delay letter, so it is withdrawn alone.
+    // Withdrawing a step normally withdraws all later steps too. A letter that explains a delay is withdrawn alone,
+    // because no later step depends on it.
     const steps = later[0]?.delay ? later.slice(0, 1) : later.toReversed()
     for (const {delay} of steps)
       if (delay) await permitDelays.change(tx, delay, {withdrawnOn: tx.today}, 'step-withdrawn', more)

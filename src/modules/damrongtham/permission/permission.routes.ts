@@ -206,8 +206,8 @@ export function permitRoutes(router: Routes, deps: Deps): void {
     values: () => ({receivedOn: deps.clock.today()}),
     lead: ({title}) => ({title}),
     check({papers, supplyBy, receivedOn}, manual) {
-      // Skip validation for a manual that is no longer current, so that the request is rejected for that reason
-      // instead.
+      // The citizens' manual lists the documents that a permit application needs. If it is no longer current, skip this
+      // check, so that the user is told about the outdated manual instead.
       if (manual.state !== 'current') return []
       if (!papers || parseJsonStringList(manual.papers).every((document) => papers.includes(document))) return []
       if (supplyBy === null) return [buildFieldError('supplyBy', 'permission.problem.supplyBy')]

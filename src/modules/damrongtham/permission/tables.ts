@@ -44,7 +44,10 @@ export type PermitRequestTable = Recorded & {
   lacking: string
   supplyBy: Day | null
   completeOn: Day | null
-  /** The due date for the decision, calculated from the manual's time limit. */
+  /**
+   * The due date for deciding the application. It follows from the time limit in the public service manual for this
+   * permit.
+   */
   dueOn: Day | null
   decidedOn: Day | null
   decision: 'granted' | 'refused' | 'returned' | 'withdrawn' | 'mistaken' | null

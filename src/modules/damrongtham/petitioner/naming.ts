@@ -27,9 +27,9 @@ export const findPetitionerMentions = (text: string, petitioners: readonly Petit
   })
 
 /**
- * Returns a validation error for each text that identifies a petitioner, quoting the matches. `isNamesake` is the
- * checkbox with which the user confirms that a partly matching name is someone else's. Omit the argument if the form
- * has no such checkbox; a first name alone is then accepted, since it may be an ordinary word.
+ * Returns a validation error for each text that identifies a petitioner, quoting the matching words. `isNamesake` is
+ * the value of a checkbox with which the user confirms that a similar name belongs to someone else. Omit it if the form
+ * has no such checkbox. A petitioner's first name on its own is then accepted, since it may be an ordinary word.
  */
 export function validateNoPetitionerNamed(
   texts: Record<string, string | null | undefined>,

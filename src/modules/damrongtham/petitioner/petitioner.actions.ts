@@ -112,7 +112,8 @@ export async function correctPetitioner(
   const problems = validatePetitionerCorrection(tx.ability, matter, previous, input)
   if (problems.length > 0) throw invalid(problems)
   const {identity, columns} = buildPetitioner({...input, ...mergeIdentity(previous, input)})
-  // An identity encrypted with a lost key is kept until new details replace it.
+  // `previous` is missing if the stored identity cannot be decrypted because its key is lost. In that case, overwrite
+  // the stored identity only if the user has entered a new one.
   if (identity || previous)
     await petitioners.update(tx, row, identity ? encryptPetitionerIdentity(keys, id, identity) : emptyIdentityColumns)
   await matters.change(tx, matter, columns, 'petitioner-corrected', {reason: input.reason})
@@ -156,7 +157,8 @@ export async function restrictPetitionerFiles(tx: Tx, keys: Keys, matter: Matter
     await moveToRestrictedPetitionerFiles(tx.db, file.id, matter.id)
     matters.tell(tx, matter, 'file-sealed')
     const owner = {subject: file.subject, subjectId: file.subjectId, unitId: file.unitId, sealWith: keys}
-    // Passing `mediaType` prevents the copy from being rejected by a size limit that has since been lowered.
+    // The upload size limit may have been lowered since the original file was stored. Passing `mediaType` exempts this
+    // copy from that limit.
     if (copy)
       await storeFile(tx, {
         ...owner,

@@ -1,5 +1,5 @@
-// A one-time upgrade job. It copies notifications from each main matter to the matters joined to it, and restricts
-// access to the files of confidential and anonymous petitioners.
+// A job that upgrades existing petitions (matters) once. If a petition was joined to a main one, it gets copies of the
+// main one's notifications. The job also restricts access to the files of confidential and anonymous petitioners.
 
 import {type Deps, type Tx, transact} from '#core'
 import type {JobRunner} from '#services/jobs'
@@ -20,8 +20,8 @@ import {redactPetitionersInReferrals, restrictPetitionerFiles} from './petitione
 import {listJoinedPetitioners} from './petitioner.store.ts'
 
 /**
- * Copies to each joined matter the notifications sent since it was joined. A matter that was joined to an already
- * closed matter is separated again.
+ * Upgrades the matters that were joined to the main matter `lead`. Each gets a copy of the notifications sent to
+ * petitioners since it was joined. A matter that was joined after `lead` had closed is separated again.
  */
 async function upgradeJoinedMatters(tx: Tx, deps: Deps, lead: MatterTable, lastTellingId: string): Promise<void> {
   const {db} = tx
@@ -48,8 +48,8 @@ async function upgradeJoinedMatters(tx: Tx, deps: Deps, lead: MatterTable, lastT
 }
 
 /**
- * Runs the upgrade for every affected matter. Notifications after the payload's `lastTellingId` are skipped, because
- * the upgraded code has already copied them.
+ * An upgrade job that applies petitioner privacy protections to matters stored by earlier releases. It skips
+ * notifications newer than the payload's `lastTellingId`, because the current release has already copied those.
  */
 export const runPetitionerPrivacyUpgrade: JobRunner = async (deps, {caller, signal, payload}) => {
   const ids = await listPrivacySensitiveMatterIds(deps.db)

@@ -24,7 +24,8 @@ const textSources: TextSource[] = [
   },
   {table: 'mediation', by: 'disputeId', columns: ['present', 'offer']},
   {table: 'agendaOffer', by: 'subjectId', columns: ['background', 'proposal', 'note']},
-  // Only waiting items are redacted, because a discussed item is part of the committee's own record.
+  // Redact only the agenda items that have not been discussed yet. Once discussed, an item is part of the committee's
+  // own record.
   {table: 'agendaItem', by: 'sourceId', columns: ['background', 'proposal'], state: 'waiting'},
 ]
 

@@ -35,8 +35,8 @@ async function findPreviousSentReport(db: Reader, provinceId: string, period: Ce
 }
 
 /**
- * Describes how a recount differs from the sent report. It gives only totals, because a topic could reveal what a
- * single matter is about.
+ * Describes how the current petition counts differ from those in a report that was already sent. It gives only totals,
+ * because counts by topic could reveal what an individual petition is about.
  */
 function describeLateEntries(sent: MatterCounts | null, recount: MatterCounts, t: Translate): string {
   if (!sent) return t('centreReport.opening.onPaper')

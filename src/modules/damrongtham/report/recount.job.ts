@@ -8,8 +8,8 @@ import {updateMatterTimelines} from './timeline.store.ts'
 export const matterRecountJob = 'damrongtham.recount'
 
 /**
- * Selects the matters that have a referral or a consumer dispute. Destroyed matters are excluded, because the records
- * behind their timelines are gone.
+ * Selects the matters whose timelines are recalculated: those with a referral or a consumer dispute. Destroyed matters
+ * are skipped, because the records needed for the calculation are gone.
  */
 const selectAnswerableMatters = (db: Reader) =>
   db
@@ -24,8 +24,8 @@ const selectAnswerableMatters = (db: Reader) =>
     )
 
 /**
- * Schedules the recount job unless it has already succeeded. The job is idempotent, so it is harmless if it runs again
- * after the queue has pruned that result.
+ * Schedules the one-time job that recalculates matters' timelines, unless it has already succeeded. The queue
+ * eventually deletes finished jobs, so the job may run again. That is harmless, because it is idempotent.
  */
 export async function scheduleMatterRecount({db}: Deps): Promise<void> {
   if ((await findLastJobAttempt(db, matterRecountJob))?.result) return

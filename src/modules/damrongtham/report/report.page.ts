@@ -94,7 +94,8 @@ export const buildCentreReportNotes = (
 ]
 
 export function buildCentreReportSheet(read: CentreReportData, sending: readonly string[], lang: Lang, t: Translate) {
-  // `returned` and `left` come last, so that the other columns have the same position in every workbook.
+  // Only some reports have the `returned` and `left` columns. Put them last, so that the other columns are in the same
+  // place in every workbook.
   const columns = listProgressColumns(read.counts).sort(
     (one, other) => Number(isMovement(one)) - Number(isMovement(other)),
   )

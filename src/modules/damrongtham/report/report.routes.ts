@@ -82,7 +82,10 @@ async function owedPeriod({db, clock}: Deps, ability: Ability): Promise<CentreRe
   return parseReportPeriod({month: day.slice(0, 7)}, today)
 }
 
-/** Links to the wording and the printed draft of both the memorandum and the letter. */
+/**
+ * Builds a notice with links to edit and print the drafts of the centre's report. There are two drafts: the memorandum
+ * and the letter.
+ */
 function draftsCallout(period: CentreReportPeriod, t: Translate) {
   function calloutOf(kind: ReportDocumentKind, label: string) {
     const print = `${centreReportPath(period, `/${kind}`)}&view=today`
@@ -313,7 +316,8 @@ async function showReport(ctx: Ctx, deps: Deps): Promise<void> {
 async function showPrint(ctx: Ctx, deps: Deps, kind: ReportDocumentKind): Promise<void> {
   const read = await readReport(ctx, deps, translator('th'))
   const since = sendingLines({...read, isToday: false}, translatorFor(ctx)).map((text) => ({text, href: null}))
-  // The status lines describe the latest edition, so they are omitted when a specific edition is requested.
+  // `since` holds notes about the sending of the report's latest edition. Omit them if the URL asks for a specific
+  // edition.
   if (read.report && !read.isToday)
     return showIssuedDocument(
       ctx,

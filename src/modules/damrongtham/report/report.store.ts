@@ -45,7 +45,10 @@ const statusOn = (span: 'standing' | 'opening', day: Day) =>
   sql<MatterCountGroup['progress']>`case when ${isWithHr(day)} then 'handed-over'
     when ${sql.ref(`${span}.closedOn`)} > ${day} then 'working' else ${sql.ref(`${span}.progress`)} end`
 
-/** Counts the matters that were not closed before a period, by their status before the period and at its end. */
+/**
+ * Builds the query that counts the matters that were open at some time in a report period. They are grouped by their
+ * status at the start and at the end of the period.
+ */
 export function buildMatterCountQuery(db: Reader, scope: Scope, period: CentreReportPeriod) {
   const {from, until} = period
   const dayBefore = addDays(from, -1)

@@ -46,8 +46,8 @@ export const reportStatusByMatterState = {
   checked: 'reported',
   closed: 'closed',
   joined: 'joined',
-  // This value is only a filler. Reports determine when HR had a matter from the dates in its handover records, and not
-  // from this mapping.
+  // A placeholder, so that every state has a value. Reports use the dates in the handover records, not this mapping, to
+  // find out when a matter was with HR.
   'handed-over': 'working',
 } as const
 
@@ -125,8 +125,8 @@ export const countMatterMovements = (groups: readonly MatterCountGroup[]) => ({
 })
 
 /**
- * Orders row names: first the office's list, then names that are no longer listed, then null if any matter has no
- * value.
+ * Orders a report's row labels, such as complaint topics. The office's configured labels (`listed`) come first, then
+ * any others found in the data. Null comes last if some matters have no value.
  */
 function orderRowNames(listed: readonly string[], found: readonly (string | null)[]): (string | null)[] {
   const others = found.filter((name) => name !== null).sort()

@@ -107,9 +107,9 @@ export const listSentMonthlyReports = (db: Reader, unitId: string) =>
     .execute()
 
 /**
- * Returns the start date of the first month whose report had not been sent by `day`, or null if no report had been
- * sent. The search starts at the earliest report that has `firstSentOn`. Older reports date from before Mukda could
- * record reports sent on paper, so a gap after them may not be real.
+ * Returns the first day of the earliest month whose report had not been sent by `day`, or null if no report had been
+ * sent at all. The search starts at the earliest report that has a `firstSentOn` date. Before that, Mukda could not
+ * record reports sent on paper, so a month that looks missing may have been reported.
  */
 export async function findFirstUnreportedMonth(db: Reader, unitId: string, day: Day): Promise<Day | null> {
   const rows = await listSentMonthlyReports(db, unitId)

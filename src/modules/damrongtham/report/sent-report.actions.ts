@@ -25,8 +25,8 @@ async function lockPeriod(tx: Tx, unitId: string, period: CentreReportPeriod): P
 }
 
 /**
- * The input for sending a report. `seen` is the fingerprint of the figures shown on the form, which API clients may
- * omit. `version` is 0 for the first sending.
+ * The input for recording that a report was sent. `seen` is a fingerprint of the figures that the user saw on the form;
+ * API clients may omit it. `version` is 0 if the report has not been sent before.
  */
 type SendReportInput = {
   seen: string | null

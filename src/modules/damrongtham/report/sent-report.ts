@@ -31,7 +31,10 @@ export type SentReport = {
   period: string
   /** `MatterCounts` as JSON. */
   counts: string
-  /** `OpeningBalanceMismatch` as JSON. */
+  /**
+   * Set if the report's opening count of pending matters differs from the previous report's closing count. Holds an
+   * `OpeningBalanceMismatch` as JSON.
+   */
   openingDifference: string | null
   sentOn: Day
   /**
@@ -57,8 +60,8 @@ export type PaperReport = Omit<SentReport, 'counts' | 'firstSentOn' | 'memoNumbe
 }
 
 /**
- * A mismatch between a period's opening balance and the closing balance as of `until`, which was reported in letter
- * `letterNumber`.
+ * Records that a report's opening balance differs from the closing balance of an earlier report. That report covered
+ * the time up to `until`, and was sent in the letter `letterNumber`.
  */
 const openingDifferenceSchema = z.object({
   openingBalance: z.number(),
@@ -81,7 +84,10 @@ export const parsePeriodKey = (key: string, today: Day): CentreReportPeriod =>
 
 export const sentReportPeriod = ({period, sentOn}: SentReport): CentreReportPeriod => parsePeriodKey(period, sentOn)
 
-/** Reads the table that was sent. The columns and movements that an earlier release did not count are zero. */
+/**
+ * Parses the counts stored with a report that was sent. Reports from earlier releases lack some of the counts, which
+ * default to zero.
+ */
 export function parseSentReportMatterCounts({counts}: SentReport): MatterCounts {
   const {rows, total, movements = countMatterMovements([]), ...others} = parseSentReportCounts(counts)
   return {
@@ -102,8 +108,8 @@ export const hashMatterCounts = ({rows, joined, handedOver}: MatterCounts): stri
   )
 
 /**
- * Lists the totals that differ between a sent report and the current counts. Topics are not compared, because that
- * could reveal the topic of a single late or handed-over matter.
+ * Lists the totals that have changed since a report was sent. Counts per topic are not compared. If only one matter was
+ * late or handed over, the difference would reveal its topic.
  */
 export function diffReportTotals(sent: MatterCounts, now: MatterCounts) {
   return [

@@ -15,7 +15,10 @@ export type MatterTimelineSpan = {
   closedOn: Day | null
 }
 
-/** The start of every timeline. It is far in the past because a matter's receipt date may be corrected. */
+/**
+ * The start date of every matter's status timeline. It is far in the past, so that the timeline still covers a receipt
+ * date that is corrected to an earlier day.
+ */
 const firstDay: Day = '1900-01-01'
 
 const findSpan = (spans: MatterTimelineSpan[], day: Day) => spans.findLast(({fromDay}) => fromDay <= day)
@@ -35,7 +38,10 @@ const changeSpansFrom = (
 export const mergeEqualSpans = (spans: MatterTimelineSpan[]): MatterTimelineSpan[] =>
   spans.filter(({fromDay: _, ...values}, index) => hasChangedFields(spans[index - 1] ?? {}, values))
 
-/** Returns the date on which the value selected by `read` last changed in the timeline. */
+/**
+ * Returns the date on which one of a matter's values, such as its topic, last changed. `read` extracts that value from
+ * each period of the matter's timeline.
+ */
 export function findLastSpanChange(spans: MatterTimelineSpan[], read: (span: MatterTimelineSpan) => unknown): Day {
   const values = spans.map(read)
   return spans.findLast((_, index) => values[index] !== values[index - 1])?.fromDay ?? firstDay
@@ -73,8 +79,8 @@ export function applyMatterToTimeline(
   if (closedOn && closedOn !== last.closedOn)
     return changeSpansFrom(dropCorrectedClosing(sorted, closedOn), closedOn, {...kind, ...status})
   const isUnchanged = last.progress === status.progress
-  // A backdated change between the two pending statuses, 'working' and 'reported', starts no earlier than the
-  // timeline's last span. Otherwise it could overwrite a period in which the matter was closed or joined.
+  // A status change between 'working' and 'reported' can be backdated, but not to before the matter's latest status
+  // period began. An earlier date could overwrite a period in which the matter was closed or joined to another.
   const fromDay =
     isPendingReportStatus(last.progress) && isPendingReportStatus(status.progress) && day < last.fromDay
       ? last.fromDay
@@ -86,8 +92,8 @@ export function applyMatterToTimeline(
 export type AnswerHistory = {days: Day[]; isAnsweredOn(day: Day): boolean}
 
 /**
- * Sets the status for each period in which a matter was pending: 'reported' while the matter had an answer, and
- * 'working' otherwise.
+ * Updates a petition's timeline to show when it had been answered. A period in which the petition was still open gets
+ * the status 'reported' if it had an answer then, and 'working' if not.
  */
 export const markTimelineReportedOrWorking = (
   spans: MatterTimelineSpan[],

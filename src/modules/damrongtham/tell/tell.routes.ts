@@ -95,7 +95,8 @@ async function progressPage(
   const isHandedOver = lead.state === 'handed-over'
   const {isAsked, ...progressDetails} = isHandedOver ? emptyProgress : await loadPetitionerProgress(deps, sender, lead)
   const progress = lead.state === 'closed' && lead.outcome ? lead.outcome : lead.state
-  // A rejected form is shown again with the petitioner's input, even if it can no longer be submitted.
+  // A form is normally shown only while it is available (`isOffered`). If the petitioner's submission was just
+  // rejected, show the form anyway, so that their text is not lost.
   const form = (name: string, fields: Fields, isOffered: boolean) =>
     isOffered || (sent.form === name && sent.formState.values)
       ? buildPortalFollowUpForm(name, fields, 'tell', sent, t)

@@ -108,8 +108,9 @@ export function triageRoutes(router: Routes, deps: Deps): void {
 const redirectAfterTriage = (end: string, {id}: MatterTable) => (end === 'hr' ? handoverPath : matterPath)(id)
 
 /**
- * Reads from the triage form which officials the matter concerns. The web form requires an answer if none is recorded,
- * but an API client that omits `asksConcern` may leave it open.
+ * Parses the triage form's question about which officials the matter concerns. The web form sends `asksConcern`, which
+ * makes an answer mandatory unless one is already recorded. An API client that omits that field may leave the question
+ * unanswered.
  */
 async function readTriageConcern(
   db: Reader,

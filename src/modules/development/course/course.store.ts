@@ -76,7 +76,10 @@ export const listCoursesAwaitingResults = (db: Reader, ability: Ability, today: 
     today,
   })
 
-/** Courses of earlier years that were neither held nor cancelled, or lack somebody's result. */
+/**
+ * Lists the unfinished training courses from before `fiscalYear`. A course is unfinished if it is still planned, or if
+ * a participant has no result yet. Cancelled courses are excluded.
+ */
 export const listEarlierOpenCourses = cached(async (db: Reader, unitId: string, fiscalYear: number) => {
   const withoutResult = db.selectFrom('courseParticipant').select('courseId').where('result', '=', 'named')
   return db

@@ -14,8 +14,8 @@ import table from '#rules/parameters/decorations.json' with {type: 'json'}
 import {addDays, addYears, buddhistOffset, type Day, yearOf} from '#thai'
 
 /**
- * One way to qualify for a class, all of whose conditions must be met. A class may have several alternatives. `salary`
- * is in baht.
+ * One set of conditions that qualifies an official for a class of royal decoration. All conditions in the set must be
+ * met, but a class may have several alternative sets. `salary` is in baht.
  */
 type ClassRequirement = {
   class: string
@@ -144,7 +144,10 @@ export function checkRoyalOrderEligibility(career: Career, terms: DecorationCrit
   }
 }
 
-/** Lists the reasons that disqualify an official from every class. */
+/**
+ * Lists the reasons why an official cannot be nominated for any royal decoration this year, such as too short a service
+ * or a recent penalty.
+ */
 function listDisqualifications(career: Career, {year, countedOn, serviceYears}: DecorationCriteria): Message[] {
   const years = serviceYears[career.personnelType] ?? 0
   const servedOn = serviceCompletionDate(career, career.enteredOn, years)

@@ -29,7 +29,10 @@ export type DecorationListRow = {
   decoration: string | null
   why: Message[]
   proposal: DecorationProposal | null
-  /** The eligibility table's verdict, if HR overrode it with another class in a pending nomination. */
+  /**
+   * The royal decoration for which the eligibility rules qualify this official. Set only if HR chose a different class
+   * of decoration in a nomination that is still pending.
+   */
   overridden?: DecorationEligibility | undefined
 }
 
@@ -47,8 +50,8 @@ export const decorationReferenceDate = (year: number): Day =>
   findDecorationCriteria(year)?.ceremonyOn ?? `${year - buddhistOffset}-12-31`
 
 /**
- * Returns the year's ceremony date if it has passed. Until then it returns undefined, and the list uses current
- * personnel data.
+ * Returns the date of the year's royal decoration ceremony if it has passed, and otherwise undefined. Before the
+ * ceremony, the decorations list uses current personnel data.
  */
 export const findCeremonyDateIfPast = (year: number, today: Day): Day | undefined =>
   decorationReferenceDate(year) < today ? decorationReferenceDate(year) : undefined
@@ -62,8 +65,8 @@ export const omitDecorationsAfterYear = (career: Career, year: number): Career =
 })
 
 /**
- * Makes an official ineligible while an earlier year's nomination is pending. The personnel file shows that decoration
- * only after its announcement.
+ * Makes an official ineligible for a decoration while their nomination from an earlier year is pending. The personnel
+ * file alone would miss this, because it lists a decoration only once it is announced.
  */
 const blockIfPending = (
   verdict: DecorationEligibility,
@@ -97,7 +100,8 @@ function findOverriddenVerdict(
   verdict: DecorationEligibility | null,
 ): DecorationEligibility | undefined {
   if ((state !== 'proposed' && state !== 'sent') || ground === null || verdict?.decoration === decoration) return
-  // The verdict on the service medal is null until the required years of service are complete.
+  // For the long-service medal, `verdict` is null until the official has served the required years. Treat that as not
+  // eligible.
   return verdict ?? {decoration: null, why: []}
 }
 

@@ -65,8 +65,8 @@ export const requireDevelopmentAuthor: DocumentAuthorGuard = async (_, db, {abil
 }
 
 /**
- * Builds the print model of the most recently signed version of the document. That version may belong to an approval
- * request that is still open, because signing archives the document before it closes the request.
+ * Builds the print model of the document's most recently signed version. The open approval request is searched too,
+ * because signing archives the document before it closes the request.
  */
 async function drawSigned(_: Deps, db: Reader, id: string) {
   const {open, approved} = await readDevelopmentApprovals(db, {id})

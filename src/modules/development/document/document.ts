@@ -42,7 +42,8 @@ export const developmentDocuments = entity('developmentDocument', {
     messages: 'developmentDocument',
     href: developmentDocumentPath,
     abilities({allow, provinces, units}) {
-      // The list names people of all agencies, so it needs a role over the whole province.
+      // The list of nominees for decorations names people from all agencies. Access to it therefore requires a role
+      // that covers the whole province.
       const unitIds = {
         [developmentPlanType]: provinces(...developmentEditorRoles),
         [decorationListType]: units(...developmentEditorRoles),

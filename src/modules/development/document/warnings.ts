@@ -26,7 +26,10 @@ function describeProposal({proposal, career, why, overridden}: DecorationListRow
   return overridden ? describe(t('decoration.note.notReached'), overridden.why) : []
 }
 
-/** Warns of a plan whose courses exceed its budget, and of each proposal that the table of conditions does not support. */
+/**
+ * Lists the warnings for a development plan or a list of nominations for royal decorations. A plan gets a warning if
+ * its courses exceed its budget. A nomination gets one if it does not meet the eligibility conditions.
+ */
 export async function listDevelopmentDocumentWarnings({db, clock}: Deps, id: string, t: Translate): Promise<string[]> {
   const document = await findDevelopmentDocument(db, {id})
   if (!document) return []

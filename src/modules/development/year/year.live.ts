@@ -1,5 +1,5 @@
-// The live pages of a year's development plan and report. Anyone may read them, so they contain counts and no personal
-// data.
+// Generates pages from current data for a year's staff development plan and report. Anyone may read them, so they
+// contain counts and no personal data.
 
 import type {Reader, Translate} from '#core'
 import {listRequestDifferences} from '#services/approvals'

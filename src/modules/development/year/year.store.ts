@@ -71,9 +71,9 @@ export const findPlanCompletionDate: AutoCompletionRule['dayOf'] = async (db, ye
 }
 
 /**
- * Counts a year's development needs from each person's last appraisal of the previous year, or of the same year if the
- * previous year has no appraisals. People who left before the year began are excluded, but later departures are not.
- * Nothing is counted once an appraisal round of the source year has been destroyed.
+ * Counts a year's staff development needs, using each person's last appraisal of the previous year. If that year has no
+ * appraisals, the year's own are used. People are left out only if they left before the year began. If any appraisal
+ * round of the year used has been destroyed, nothing is counted.
  */
 export const countDevelopmentNeeds = (
   db: Reader,

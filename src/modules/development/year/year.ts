@@ -62,7 +62,7 @@ export const isDevelopmentYearClosed = async (db: Reader, unitId: string, fiscal
   Boolean((await findDutyYear(db, unitId, 'development', fiscalYear))?.closedOn)
 
 /**
- * Asserts that the development duty of this fiscal year has not been closed.
+ * Asserts that the unit has not yet closed its staff development work for this fiscal year.
  * @throws Refusal conflict
  */
 export async function assertDevelopmentYearOpen(

@@ -24,7 +24,7 @@ export const dutyYearTables = [
   'dutyItem',
 ] as const
 
-/** The live pages that are generated from each type of duty's records. */
+/** For each type of yearly duty, the names of the reports that Mukda generates from its records (live pages). */
 const livePagesByKind: Partial<Record<DutyKind, string[]>> = {
   ethics: ['ethics-code', 'ethics-report'],
   pmqa: ['pmqa-score'],
@@ -38,8 +38,9 @@ const formatDutyReference = ({kind, fiscalYear}: DutyTable): string =>
   `${translator('th')(`duty.kind.${kind}`).replace(/ \(.*/, '')}/${fiscalYear}`
 
 /**
- * Whether another duty year that is still open uses, as evidence, a page generated from this year's records. If so,
- * these records must not be destroyed yet, because the page is generated and archived when that other year closes.
+ * Whether a report generated from this year's records is cited as evidence by another annual duty that is still open.
+ * If so, the records must not be destroyed yet. They are needed to generate and archive the report when that duty
+ * closes.
  */
 async function isUsedAsEvidence(db: Reader, {unitId, kind, fiscalYear}: DutyTable): Promise<boolean> {
   const found = await db
@@ -56,9 +57,9 @@ async function isUsedAsEvidence(db: Reader, {unitId, kind, fiscalYear}: DutyTabl
 }
 
 /**
- * Lists the IDs of short-lived copies of this year's PMQA (management quality) improvement actions. Opening the next
- * year copies the actions, then removes those already finished. The audit events of the removed copies still contain
- * this year's data.
+ * Lists the IDs of deleted copies of this year's PMQA (management quality) improvement actions. When the next year is
+ * opened, all actions are copied to it, and the copies of finished actions are deleted at once. The audit events of
+ * those copies still contain this year's data.
  */
 export async function listRemovedPmqaActionCopyIds(
   db: Reader,
@@ -152,7 +153,10 @@ const userWorkTables = [
   'ethicsActivity',
   'ethicsPlannedActivity',
 ] as const
-/** The tables that opening a year can fill automatically, from its checklist or from the previous year. */
+/**
+ * The tables that may get rows automatically when a new year of an annual duty is started. The rows come from the
+ * duty's checklist or from the previous year.
+ */
 const prefilledTables = ['pmqaAnswer', 'pmqaAssessment', 'ethicsYear', 'dutyItem'] as const
 
 export async function hasRecordedDutyWork(db: Reader, dutyId: string): Promise<boolean> {

@@ -7,9 +7,9 @@ import {findEthicsYear} from './ethics.store.ts'
 import {type EthicsDocumentKind, ethicsDocuments} from './ethics.ts'
 
 /**
- * Reads the approval status of an ethics plan or report. `request` is the open or approved request that has frozen the
- * text, and `requests` lists all requests, newest first. `signed` is the latest of the `approvals`, and stays in force
- * while an amendment is drafted or submitted.
+ * Reads the approval status of an ethics plan or report. `requests` lists all its approval requests, newest first, and
+ * `approvals` lists the approved ones. `request` is the pending or approved request that currently locks the text.
+ * `signed` is the latest approval, which stays in force while an amendment is drafted or submitted.
  */
 export async function readEthicsDocumentState(db: Reader, dutyId: string, kind: EthicsDocumentKind) {
   const {matter, column} = ethicsDocuments[kind]

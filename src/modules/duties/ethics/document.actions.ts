@@ -100,9 +100,9 @@ export function buildEthicsApprovalOnPaperHandler(kind: EthicsDocumentKind): OnP
   async function lockApproval(tx: Tx, entry: {id: string; subjectId: string}) {
     const duty = requireOpenDuty(await duties.locked(tx, entry.subjectId, null))
     const {state, requests, signed, approvals} = await readEthicsDocumentState(tx.db, duty.id, kind)
-    // Only the latest approval can be changed, so check that `entry`, the record of a signature on paper, belongs to
-    // that approval. Such a record is created just before its approval request, and IDs sort by time. Its request is
-    // therefore the first one with a greater ID.
+    // Only the latest approval can be changed, so check that this paper signature (`entry`) belongs to it. A paper
+    // signature is saved just before its approval request is created, and IDs increase over time. Its request is
+    // therefore the oldest one with an ID greater than `entry.id`.
     if (state === 'proposed' || !signed || signed !== requests.findLast(({id}) => id > entry.id))
       throw conflict('decision.earlier.superseded')
     return {duty, decisionId: signed.id, previousDay: approvals[1]?.closedOn}

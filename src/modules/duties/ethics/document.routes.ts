@@ -64,7 +64,8 @@ export function ethicsDocumentRoutes(router: Routes, deps: Deps, kind: EthicsDoc
   router.get(printPath(':id'), async (ctx) => {
     const {duty, t} = await requireDutyYear(ctx, deps, 'read', 'ethics')
     const {state, signed, request = signed} = await readEthicsDocumentState(deps.db, duty.id, kind)
-    // Until its amendment is proposed, a document that was signed or sent is shown as it was issued.
+    // A document that was signed or sent is shown with the text that it had then. Later edits appear only once they are
+    // submitted for approval as an amendment.
     const isSent = kind === 'report' && (await findEthicsYear(deps.db, duty.id))?.sentOn
     const showsIssued = !parseQueryParams(ctx).draft && (signed || isSent)
     const hasChanged = request && !duty.closedOn && (await listRequestDifferences(deps, deps.db, request)).length > 0

@@ -156,8 +156,9 @@ const measureOrderAct = 'misconduct-ordered'
 type Official = {officialId: string; unitId: string; name: string}
 
 /**
- * Defines who may order a measure for a breach of conduct: a superior of the official, never the official. Measures are
- * ordered only on paper, so an HR user who is that superior may record their own order.
+ * Defines who may sign the order for a measure against an official's misconduct: a superior, never that official. These
+ * orders exist only on paper. If the superior is an HR user, they may therefore enter the order that they signed
+ * themselves.
  */
 export const buildConductMeasureSigningPolicy = (
   typing: SignerCheckContext,
@@ -165,8 +166,8 @@ export const buildConductMeasureSigningPolicy = (
 ): SigningPolicy => ({
   concerned: [official],
   allowsTypist: true,
-  // Identify the signed order by the official's ID and not by the breach's ID. A new breach has no stable ID yet: it
-  // gets a different one when the form is resubmitted after a second person has verified the signature.
+  // Identify the signed order by the official's ID, because a new ethics breach has no stable ID yet. The form is
+  // submitted again after a second person verifies the signature, and the breach then gets a different ID.
   about: {subject: 'Official', subjectId: official.officialId, href: officialPath(official.officialId)},
   async holders(day) {
     const [post] = await loadOfficialPositionsOnDate(typing.db, [official.officialId], day)

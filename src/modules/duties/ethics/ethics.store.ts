@@ -208,9 +208,9 @@ export async function loadOfficialNamesAndProvinces(db: Reader, ids: readonly st
 
 /**
  * Determines the date from which Mukda's ethics records can be taken as complete. That is when HR first recorded who is
- * responsible for ethics, or the date of an earlier recorded breach. Activities are not used, because HR may enter old
- * activities without entering the breaches of the same period. Questions are not used, because staff submit them
- * without HR.
+ * responsible for ethics, or the date of an earlier recorded breach. The dates of ethics activities prove nothing,
+ * because HR may enter old activities without the breaches of the same period. Nor do those of ethics questions, which
+ * staff submit without involving HR.
  */
 export const ethicsRecordsStartDateSource: RecordKeepingStartSource = {
   setting: 'records.ethics',
@@ -220,8 +220,9 @@ export const ethicsRecordsStartDateSource: RecordKeepingStartSource = {
       db.selectFrom('ethicsBreach').where('retractedOn', 'is', null),
       'orderedOn',
     )
-    // Omit the breaches after `firstUse`. The start-date calculation treats a date followed by a long gap as a stray
-    // backdated entry. Breaches are rare, so including them could cause `firstUse` to be discarded.
+    // These dates are used to infer when the office began recording ethics work in Mukda. That inference discards a
+    // date followed by a long gap as a stray backdated entry. Breaches are rare, so one long after `firstUse` could get
+    // `firstUse` discarded. Include only earlier breaches.
     return firstUse ? [...breaches.filter((day) => day < firstUse), firstUse] : breaches
   },
 }

@@ -57,7 +57,10 @@ type YearTable = CommonColumns & {
   remarks: string | null
   sentOn: Day | null
   letter: string | null
-  /** The requests that approved the plan and the report. Each is null while its document is being drafted or amended. */
+  /**
+   * The IDs of the approval requests through which the year's ethics plan and report were approved. Each is null while
+   * its document is being drafted or amended.
+   */
   planRequestId: string | null
   reportRequestId: string | null
 }
@@ -92,7 +95,7 @@ type QuestionTable = CommonColumns & {
   answer: string | null
   answeredOn: Day | null
   answeredByName: string | null
-  /** A general version of the advice, which all staff can read. */
+  /** The answer to this ethics question, rewritten as general advice that all staff can read. */
   forAll: string | null
   /** The date on which the question was withdrawn as a mistake. Withdrawn questions are not counted. */
   withdrawnOn: Day | null

@@ -1,4 +1,4 @@
-// Changes to the planned activities of a year.
+// Adds, edits and removes the activities in a year's ethics plan.
 
 import type {Tx} from '#core'
 import {conflict} from '#lib'
@@ -11,8 +11,8 @@ import {readSignedEthicsPlan, serialiseEthicsPlan} from './plan.ts'
 export const plannedEthicsActivityFields = {
   kind: ethicsActivityFields.kind,
   title: ethicsActivityFields.title,
-  // A plain date field suffices: the form accepts only dates in the fiscal year, so a distant date needs no
-  // confirmation.
+  // This date field does not ask the user to confirm a date far from today. That is unnecessary, because the form
+  // accepts only dates in the fiscal year.
   plannedOn: field.date(),
   target: field.textarea(2000, {optional: true, help: 'ethics.forAllHelp'}),
 }

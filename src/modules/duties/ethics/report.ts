@@ -30,8 +30,9 @@ async function loadSharedContent({db, provinceId, fiscalYear, on, t}: EthicsRepo
     ...[staff, citizens].map((count) => count.toLocaleString('en')),
   ])
   const period = {from: fiscalYearStart(fiscalYear), until: fiscalYearEnd(fiscalYear), today: on}
-  // Check here whether the period predates the office's ethics records in Mukda. Other pages use a shared wrapper for
-  // this check, but the wrapper would also hide content that does not depend on those records.
+  // Check whether this period is from before the office kept its ethics records in Mukda. Other generated pages leave
+  // this check to a shared wrapper. The wrapper is not used here, because it would also hide the sections that do not
+  // need those records.
   const unrecorded = await findUnrecordedPeriod(db, ethicsRecordsStartDateSource, period, t)
   const blocks = (withoutActivities: string): LivePageBlock[] => [
     {heading: t('duty.field.responsible'), text: [year.responsible, year.namedBy].filter(Boolean).join(' ตาม')},

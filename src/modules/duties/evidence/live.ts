@@ -1,5 +1,5 @@
-// A live page used as evidence is generated from current data while its duty year is open, and archived when the year
-// closes.
+// A live page is a page that Mukda generates from its own records as evidence for a yearly duty. It shows current data
+// while the duty's year is open, and is archived when the year closes.
 import {type Deps, type Reader, translator} from '#core'
 import {loadOfficeNames} from '#services/approvals'
 import type {DocumentTemplate} from '#services/documents'

@@ -6,11 +6,14 @@ import type {Day} from '#thai'
  * in `doneBy`.
  */
 export type AutoCompletionRule = {
-  /** The event subjects that trigger a recalculation of the completion date. */
+  /**
+   * The record types to watch. An event on a record of one of these types causes the completion date to be
+   * recalculated.
+   */
   hears: readonly string[]
   /**
-   * Returns the date on which the work was completed, or null if it is not complete.
-   * @param earlier the previously found date, for use when the record's own date changes with every save
+   * Returns the date on which the checklist item's work was completed, or null if it is not complete.
+   * @param earlier the completion date found last time. Use it if the record's own date changes on every save.
    */
   dayOf(db: Reader, year: {unitId: string; fiscalYear: number}, earlier: Day | null): Promise<Day | null>
 }

@@ -149,7 +149,8 @@ export async function answerDutyItem(
 }
 
 /**
- * Marks an item as done with all its requirements met. For types of duty that check the requirements in their own form.
+ * Marks a duty's checklist item as done and ticks all its requirements. Use it for duties whose own form has already
+ * checked those requirements.
  */
 export async function finishDutyItem(tx: Tx, id: string, answer?: string): Promise<void> {
   const item = await lockDutyItem(tx, id, 'answer')
@@ -183,8 +184,9 @@ export async function reopenDutyItem(tx: Tx, id: string, version: number | null 
 }
 
 /**
- * Marks checklist items as done, or reopens them, according to whether the record that completes each item
- * automatically exists. The status is stored on the item, so that pages need not query those records.
+ * Some checklist items are completed automatically by a record elsewhere in Mukda. Marks such an item as done if its
+ * record exists, and reopens it if the record is gone. The status is stored on the item, so that pages need not query
+ * those records.
  */
 async function syncCompletions(tx: Tx, completions: Map<string, AutoCompletionRule>): Promise<void> {
   for (const found of await listAutoCompletableDutyItems(tx.db, [...completions.keys()])) {
@@ -200,8 +202,9 @@ async function syncCompletions(tx: Tx, completions: Map<string, AutoCompletionRu
 }
 
 /**
- * Creates the listener that updates automatically completed items. Any event on a duty year, such as opening it or
- * updating its checklist, rechecks every completion.
+ * Creates the event listener for checklist items that Mukda marks as done automatically when a matching record exists.
+ * An event normally reruns only the completion rules that watch its record type. An event on the yearly duty itself,
+ * such as opening it or updating its checklist, reruns all of them.
  */
 export const createItemAutoCompletionListener =
   (deps: Deps) =>

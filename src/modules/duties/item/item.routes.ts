@@ -139,7 +139,8 @@ export function dutyItemRoutes(router: Routes, deps: Deps): void {
     model: async ({item, duty, t}, {page}) =>
       parseItemRequirements(item).length > 0 ? withChecklistWarning(await page(), duty, t) : page(),
     run(tx, {item}, input, {version}) {
-      // The checkboxes are submitted as indexes, so the requirements must not have changed since the form was shown.
+      // Each ticked checkbox is submitted as a position in the item's list of requirements. Reject the form if the item
+      // has changed since it was shown, because the positions could now mean other requirements.
       assertUnchanged(item, version)
       return answerDutyItem(tx, item.id, item.version, input)
     },

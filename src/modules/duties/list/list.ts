@@ -30,7 +30,8 @@ const checklistFileSchema = z.strictObject({
         // Validated against a non-leap year, because 29 February does not occur every year.
         due: z.string().refine((due) => isDay(`2001-${due.replace(/^\+/, '')}`), 'MM-DD, +MM-DD'),
         page: trimmedText(60).nullable().default(null),
-        // No default value, so that the hashes of checklists without this field do not change.
+        // `doneBy` has no default. A default would add the field to existing checklists that lack it, and so change
+        // their hashes.
         doneBy: trimmedText(60).optional(),
         yearsBack: z.int().min(0).max(10).default(0),
         more: extraDataSchema,

@@ -1,7 +1,9 @@
-// Matches ITA checklist items whose titles a new manual has reworded. The user checks the matches in a preview.
+// A new manual for the Integrity and Transparency Assessment (ITA) may reword the titles of checklist items. This file
+// pairs old and new items by the similarity of their titles. The user reviews the pairs in a preview.
 
 /**
- * The fields by which checklist items are matched. `page` is undefined if the item's live page has not been specified.
+ * The fields used to match items between an old and a new checklist. `page` names the Mukda-generated page that serves
+ * as the item's evidence, and is undefined if not specified.
  */
 export type MatchableItem = {code: string; title: string; page?: string | null | undefined}
 
@@ -44,8 +46,9 @@ function compareTitles(one: ParsedTitle, other: ParsedTitle): number {
 }
 
 /**
- * Pairs an entry with an item if each is clearly the other's best match. The title of an item's live page is compared
- * too.
+ * Matches the entries of a new checklist to existing items whose titles are worded differently. An entry and an item
+ * are paired only if each is clearly the other's best match. An item can also match by the title of its linked live
+ * page.
  */
 export function matchRewordedTitles<Item extends MatchableItem, Entry extends MatchableItem>(
   items: Item[],

@@ -77,7 +77,10 @@ function mergeItemRows({rows}: ParsedTable, columns: readonly Column[]): ParsedT
   return joined
 }
 
-/** The live pages that the user chose in the preview, keyed by item position. Null means that the item has no page. */
+/**
+ * The Mukda-generated page that the user chose as evidence for each checklist item in the import preview. The key is
+ * the item's position. Null means that no page was chosen.
+ */
 export type LivePageByItemPosition = ReadonlyMap<number, string | null>
 
 /**
@@ -107,9 +110,9 @@ export async function parseChecklistTable(
   let dueOn = context.items[0]?.dueOn ?? fiscalYearEnd(context.duty.fiscalYear)
   return entries.map((entry, position) => {
     const item = all.get(entry)
-    // Choose the existing item whose evidence page and requirements this row inherits. In the PMQA checklist, a
-    // matching code is enough. In other checklists, the same code with a different title may be an unrelated item, so
-    // nothing is inherited.
+    // An imported row inherits the evidence page and requirements of the matching existing item. In the PMQA
+    // (management quality) checklist, items match by code alone. In other checklists, the same code with a different
+    // title may be an unrelated item, so nothing is inherited.
     const was = item?.kind === 'pmqa' ? item : recognised.get(entry)
     const page = entry.page === undefined ? (was?.page ?? null) : entry.page
     const demands = was && entry.values.demands === undefined ? readJson(was.demands) : entry.demands

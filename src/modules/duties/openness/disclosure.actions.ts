@@ -90,7 +90,8 @@ async function publishEdition(
 }
 
 /**
- * Publishes a snapshot of an item's live pages, and adds those pages as its evidence.
+ * Publishes a disclosure item as a snapshot of the pages that Mukda generates for it from current data. Also attaches
+ * those pages to the item as evidence.
  * @throws Refusal
  */
 export async function publishItemPages(
@@ -224,8 +225,8 @@ export function assertDisclosureIsExternalUrl({url}: {url: string | null}): void
 type Score = Pick<DisclosureScoreTable, 'score' | 'remark' | 'explanation' | 'finalScore'>
 
 /**
- * Records the assessor's score for an item, or removes it if `input` is a reason. `version` is 0 if the form showed no
- * score.
+ * Saves the assessor's score for a disclosure item. To remove the score instead, pass `{reason}` as `input`. `version`
+ * is the version of the score that the form showed, or 0 if there was none.
  * @throws Refusal
  */
 export async function recordDisclosureScore(

@@ -39,7 +39,10 @@ export const findDisclosure = (db: Reader, itemId: string, id: string) =>
 export const listDisclosureScores = (db: Reader, by: 'itemId' | 'dutyId', id: string) =>
   db.selectFrom('disclosureScore').selectAll().where(by, '=', id).execute()
 
-/** Each item of a year with its latest edition and its score. */
+/**
+ * Lists the items of a year's public disclosure checklist. Each comes with the latest edition of its disclosure and
+ * with its score.
+ */
 export async function listItemsWithDisclosures(db: Reader, dutyId: string) {
   const [items, editions, scoreRows] = await Promise.all([
     listDutyItems(db, dutyId),

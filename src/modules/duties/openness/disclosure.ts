@@ -37,14 +37,17 @@ type DisclosureTable = ItemRowColumns & {
   state: 'standing' | 'replaced' | 'withdrawn'
   publishedOn: Day
   url: string | null
-  /** The evidence whose files this edition publishes. */
+  /** The ID of the evidence record whose files are published in this edition of the disclosure. */
   evidenceId: string | null
   /**
-   * The names of the Mukda-generated pages that this disclosure contains, as JSON. If the office published an external
-   * URL instead, these are the pages that the URL substitutes for.
+   * The names of the generated web pages that this disclosure publishes, as JSON. If the office published an external
+   * URL instead, these are the pages that the URL replaces.
    */
   pages: Json<string[]>
-  /** The snapshot of the live pages at publication, as JSON. It is an empty list for a link or files. */
+  /**
+   * The content of the Mukda-generated pages at the time of publication, as JSON. It is an empty list if the office
+   * published a link or files instead.
+   */
   content: string
   withdrawnOn: Day | null
   reason: string | null
@@ -110,7 +113,10 @@ export function listItaPhases(duty: DutyCalendarColumns): ItaPhase[] {
 
 export const findPublishingDeadline = (windows: ItaPhase[]) => windows.find(({name}) => name === 'publish')?.until
 
-/** Lists an item's main live page, followed by the companion pages that are published with it if they have content. */
+/**
+ * Lists the generated web pages that publish one item of the disclosure checklist. The main page comes first. The
+ * others are published with it only if they have content.
+ */
 export const listItemLivePages = ({page, yearsBack, more}: Pick<DutyItemTable, 'page' | 'yearsBack' | 'more'>) =>
   page === null ? [] : [{page, yearsBack}, ...(itemExtrasSchema.safeParse(readJson(more)).data?.also ?? [])]
 

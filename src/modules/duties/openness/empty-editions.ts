@@ -1,4 +1,5 @@
-// Finds published editions that contain no figures. Earlier releases treated such pages as ready to publish.
+// Finds disclosure pages that were published without any figures. Earlier releases of Mukda treated such pages as ready
+// to publish.
 
 import {addIncompleteRecordsNote, collectLivePages, type LivePageBlock} from '#services/live-pages'
 import type {DutyPageContext} from '../kind-hooks.ts'

@@ -1,4 +1,5 @@
-// Openness: what the office publishes for ITA, and its measures for integrity.
+// The transparency module. It covers the information that the office publishes for the Integrity and Transparency
+// Assessment (ITA), and the office's measures to promote integrity.
 
 import type {Module} from '#core'
 import {audienceWithPermission} from '#services/tasks'

@@ -1,5 +1,5 @@
-// The public disclosure pages. They show the snapshots taken at publication. The only current value that they read is
-// the date from which the office has kept records in Mukda, to warn about figures for earlier periods.
+// The public disclosure pages, which show data as it was when published. Only one value is read live: the date on which
+// the office began keeping records in Mukda. Figures for periods before that date get a warning.
 
 import {type Deps, translator} from '#core'
 import {notFound, orNotFound} from '#lib'

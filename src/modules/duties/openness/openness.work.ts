@@ -1,4 +1,5 @@
-// The hooks that add disclosure content to the pages of the openness duty's year and items.
+// Adds content about public disclosure (the 'openness' duty) to the generic pages for a duty's year and its checklist
+// items.
 
 import {can} from '#core'
 import {fiscalYearOf, formatDay} from '#thai'
@@ -67,8 +68,8 @@ export const opennessHooks: DutyKindHooks = {
         },
       ),
     )
-    // Warn that the assessment dates may be another year's until the office enters this year's calendar. Confirming the
-    // checklist does not clear this warning, because that confirms only the items.
+    // Until the office enters this year's assessment calendar, the dates shown may come from another year, so display a
+    // warning. Confirming the checklist does not remove the warning, because it confirms only the items, not the dates.
     const isBorrowed =
       findCustomItaCalendar(duty)?.year !== year && (duty.listEditedOn !== null || isChecklistUnconfirmed(duty))
     if (isBorrowed) windows.unshift(...optionalFact(t('dutyItem.field.state'), t('dutyList.borrowedCalendar')))

@@ -14,8 +14,9 @@ export type OpennessFacts = {
 }
 
 /**
- * Loads a year's disclosure facts, which are all null until the duty year is opened. Withdrawn items count as
- * unpublished. A destroyed year returns the facts saved at its destruction.
+ * Loads the data that compliance rules need about a year's public disclosures. All values are null until that year's
+ * duty has been opened. Withdrawn items count as unpublished. If the year's records have been destroyed, the values
+ * saved at that time are returned.
  */
 export async function loadOpennessComplianceFacts(
   db: Reader,
@@ -38,8 +39,9 @@ export type DisclosureSummary = Awaited<ReturnType<typeof listDisclosures>>[numb
 const byDate = (one: DisclosureSummary, other: DisclosureSummary) => one.publishedOn.localeCompare(other.publishedOn)
 
 /**
- * Finds the published version whose date counts as an item's publication date. Pass the versions newest first. If a
- * version was withdrawn on or before the publishing deadline, neither that version nor any earlier one counts.
+ * Finds the earliest valid version of a disclosure, which determines its publication date. A version withdrawn on or
+ * before the deadline (`closesOn`) is not valid, and neither are the versions before it. `editions` must be sorted
+ * newest first.
  */
 function firstEdition(editions: DisclosureSummary[], closesOn: Day | null): DisclosureSummary | undefined {
   const cancelled = editions.findIndex(
@@ -49,8 +51,9 @@ function firstEdition(editions: DisclosureSummary[], closesOn: Day | null): Disc
 }
 
 /**
- * Summarises which items of a duty year are published, as of `day` if given. Each item counts as published from its
- * first valid disclosure. `latest` is the most recent of those disclosures, and so shows when publishing was completed.
+ * Summarises which of a year's transparency items have been published, as of `day` if given. An item's publication date
+ * is that of its first valid disclosure. `latest` is that disclosure for the item published last, so it shows when the
+ * office finished publishing.
  */
 export async function summarisePublications(db: Reader, duty: DutyTable, day?: Day) {
   const [items, editions] = await Promise.all([listDutyItems(db, duty.id), listDisclosures(db, 'dutyId', duty.id)])

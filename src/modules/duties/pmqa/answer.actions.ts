@@ -38,8 +38,8 @@ export const noEvidenceChoice = 'bare'
 export const toLivePageOptionValue = (page: string): string => `page:${page}`
 
 /**
- * A claim that a check point is met. `field` is the form field for errors. `by` is an evidence ID, a suggested live
- * page, or `noEvidenceChoice`.
+ * The user's claim that one criterion (check point) of a PMQA self-assessment is met. `by` names the proof: an evidence
+ * ID, a suggested Mukda page, or `noEvidenceChoice`. Errors are shown at the form field `field`.
  */
 type Claim = {point: string; field: string; by: string}
 export type PmqaAnswerInput = PmqaAnswerTexts & {ties: string[]; claims: Claim[]; done: boolean; version: number}
@@ -82,8 +82,8 @@ async function resolveClaimEvidence(
 }
 
 /**
- * Saves the answer to a PMQA item. A suggested live page that is chosen for a check point is added to the item's
- * evidence.
+ * Saves the answer to one item of the PMQA self-assessment. If the user chose a suggested Mukda-generated page as proof
+ * of a requirement, that page is added to the item's evidence.
  * @throws Refusal
  */
 export async function savePmqaAnswer(tx: Tx, deps: Deps, itemId: string, input: PmqaAnswerInput): Promise<void> {

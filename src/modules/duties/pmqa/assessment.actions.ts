@@ -46,8 +46,9 @@ export const isPmqaStepAllowed = (step: PmqaStep, stage: PmqaStage): boolean =>
   (stagesByStep[step] as PmqaStage[]).includes(stage)
 
 /**
- * Locks the duty year, which also guards its assessment, and checks the stage and version for `step`.
- * @throws Refusal
+ * Locks the year's PMQA (public management quality) duty record, which also serves as the lock for its self-assessment.
+ * @throws Refusal conflict if `step` is not allowed at the assessment's current stage, or if the assessment has changed
+ * since `version`
  */
 async function lockForUpdate(tx: Tx, dutyId: string, step: PmqaStep, version: number | null) {
   const duty = requireOpenDuty(await duties.lockForUpdate(tx, dutyId, 'edit', null))
@@ -241,8 +242,8 @@ async function lockAssessment(tx: Tx, dutyId: string) {
 }
 
 /**
- * Reverts an approved assessment to `reviewed` when its decision is reopened. A returned assessment must be reviewed
- * again instead, because its scores may have changed.
+ * Sets an approved PMQA self-assessment back to `reviewed` when its approval request is reopened. This is refused if
+ * the approver had returned the assessment. Its scores may have changed since, so it needs a new review.
  */
 export async function reopenPmqaApproval(tx: Tx, dutyId: string): Promise<void> {
   const row = await lockAssessment(tx, dutyId)

@@ -37,8 +37,8 @@ export const parsePmqaFormula = ({more}: DutyTable): Pick<PmqaScoringData, 'cate
   formulaSchema.safeParse(readJson(more)).data ?? {categories: [], levels: []}
 
 /**
- * The schema of a PMQA item's extra data. `points` lists each level's check points, and `pages` the live pages
- * suggested as evidence.
+ * The schema of one criterion in the PMQA (public sector management quality) checklist. `points` lists what is checked
+ * at each level. `pages` lists the Mukda pages that are suggested as evidence.
  */
 const criterionSchema = z.object({
   category: z.int().min(1),
@@ -52,7 +52,8 @@ export type PmqaScoringData = {
   levels: PmqaLevel[]
   items: {code: string; title: string; category: number; counts: CheckPointCount[]}[]
   /**
-   * The score's basis and the hand-entered totals, frozen at the review. Reviews from earlier releases have neither.
+   * What the score is based on, and any totals entered by hand. Both are saved when the self-assessment is reviewed,
+   * and are missing from reviews made in older Mukda versions.
    */
   basis?: ScoreBasis
   ownTotals?: string | null
@@ -116,7 +117,8 @@ function buildCriterion(
 export type PmqaCriterion = ReturnType<typeof buildCriterion>
 
 /**
- * Chooses between hand-entered and computed scores. A score entered from the system of ก.พ.ร. (OPDC) takes precedence.
+ * Chooses which PMQA scores to use. Totals that a user copied from the system of ก.พ.ร. (OPDC) take precedence over
+ * those that Mukda computes.
  */
 function chooseScores(marks: PmqaScoringData, {kind: origin}: ScoreBasis, assessment: PmqaAssessmentTable | undefined) {
   const assessorScores = readJson(assessment?.assessorScores ?? '{}')
@@ -130,7 +132,10 @@ function chooseScores(marks: PmqaScoringData, {kind: origin}: ScoreBasis, assess
     parseEnteredTotals(assessment?.assessorTotals) ?? (typed && !keepsAssessor ? null : recomputed)
   const final = assessed ?? own
   return {
-    /** The scores computed from the check points, or null in a year that does not use check points. */
+    /**
+     * The scores calculated from which PMQA criteria (check points) were met. Null in a year whose scores are only
+     * entered by hand.
+     */
     computed,
     own,
     assessed,

@@ -113,8 +113,8 @@ export const pmqaAssessorFields = {
 const hashCheckPoint = (point: string): string => hash('sha256', point).slice(0, 8)
 
 /**
- * Derives a check point's field name from its text, so that a form submitted after a checklist change cannot affect a
- * different check point.
+ * Builds the form field name for a check point (one requirement of a PMQA criterion) from a hash of its text. If the
+ * checklist changes while the form is open, the submitted value then cannot land on a different check point.
  */
 export const checkPointFieldName = (point: string): string => `point-${hashCheckPoint(point)}`
 

@@ -1,4 +1,5 @@
-// What PMQA adds to the pages of its year and of its items.
+// The sections specific to PMQA, the public sector management quality assessment. They are added to the generic pages
+// for a duty's year and its checklist items.
 
 import {can, type Deps, type Translate} from '#core'
 import {readJson} from '#lib'
@@ -26,7 +27,10 @@ export const buildWarningsCallout = (texts: string[]) =>
     ? {tone: 'attention', title: null, text: null, items: texts.map((text) => ({text, href: null}))}
     : null
 
-/** The check points to meet next: those of the lowest level that is not complete. */
+/**
+ * A PMQA criterion has several levels, each with its own requirements (check points). Returns the unmet requirements of
+ * the lowest level that still has any.
+ */
 export const listNextUnmetCheckPoints = ({computed}: PmqaYear, {checks}: PmqaCriterion): string[] =>
   (computed ? checks : [])
     .map((level) => level.flatMap(({point, by}) => (by ? [] : [point])))
@@ -44,8 +48,8 @@ function buildStageProgress({stage, assessment: row}: PmqaYear, {t, lang}: DutyP
 }
 
 /**
- * Lists the performance indicators that can accept the PMQA score. `chosen` is the indicator already reported to, or
- * else one with PMQA in its name.
+ * Lists the performance indicators for which the PMQA (management quality) score can be reported as the result.
+ * `chosen` is the default: the indicator used before, or else one with PMQA in its name.
  */
 export async function listPmqaIndicators({db, clock}: Deps, {duty, marks, assessment}: PmqaYear, t: Translate) {
   const all = await listYearlyScoreIndicators(db, {...duty, ...pmqaTargetRange(marks.levels)})
@@ -167,8 +171,8 @@ async function buildYearSection(reading: DutyPageContext): Promise<DutySection> 
 }
 
 /**
- * Builds the display of an item's levels. A met check point in a level that is blocked by an incomplete lower level is
- * shown as met but not counted.
+ * Builds the view model of a PMQA item's levels, each with the criteria (check points) to meet. A level can be blocked
+ * because a lower one is incomplete. Its fulfilled criteria are then shown as met but not counted.
  */
 function buildLevelModels({levels}: PmqaYear, {checks, counts}: PmqaCriterion, t: Translate) {
   return checks.map((level, at) => ({
@@ -232,7 +236,8 @@ async function buildItemSection(reading: DutyPageContext, row: DutyItemTable): P
 }
 
 export const pmqaHooks: DutyKindHooks = {
-  // Once the review has frozen the answers, an item that is still open is completed with the standard duty form.
+  // Items are answered with the PMQA answer form until the review freezes the answers. After that, any item that is
+  // still open is completed with the standard form for duty items.
   ownAnswer: async (db, duty) => !hasReachedPmqaStage((await loadPmqaYear(db, duty)).stage, 'reviewed'),
   year: buildYearSection,
   item: buildItemSection,

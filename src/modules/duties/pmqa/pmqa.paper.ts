@@ -49,8 +49,8 @@ const bandName = ({marks}: PmqaYear, overall: number, t: Translate): string =>
   findPmqaBand(marks.levels, overall)?.name ?? t('pmqa.belowBands')
 
 /**
- * Returns a score column's heading, with a qualifier if the scores were entered by hand or are based on unconfirmed
- * check points.
+ * Returns the heading of a PMQA score column. A note is added if the scores were typed in by hand, or calculated from a
+ * checklist that the office has not confirmed.
  */
 const withOrigin = (label: string, {origin}: PmqaTotals, t: Translate): string =>
   origin === 'confirmed' ? label : t(origin === 'typed' ? 'pmqa.origin.typed' : 'pmqa.origin.unconfirmed', {label})
@@ -82,7 +82,10 @@ export function buildPmqaScoreTable(now: PmqaYear, last: PmqaYear | undefined, t
   }
 }
 
-/** The live page of PMQA scores. It is empty until the governor has approved the assessment. */
+/**
+ * Generates the public disclosure page of PMQA scores from the current records. Returns null until the governor has
+ * approved the assessment.
+ */
 export const pmqaScorePage: LivePage = async ({db, provinceId, fiscalYear, t}) => {
   const [now, last] = await loadPmqaYearAndPrevious(db, provinceId, fiscalYear)
   if (!now?.final || !hasReachedPmqaStage(now.stage, 'approved')) return null
@@ -139,7 +142,10 @@ export const buildPmqaItemDocument = (standing: PmqaYear, criterion: PmqaCriteri
   items: [itemSheet(standing, criterion)],
 })
 
-/** Whether an earlier release reviewed this assessment. Its documents must keep the wording that was frozen then. */
+/**
+ * Whether the assessment's review was recorded in an older Mukda release. Its documents must then keep the wording that
+ * they had in that release.
+ */
 const isLegacyReview = ({assessment, marks}: PmqaYear) => Boolean(assessment?.marks) && !marks.basis
 
 /** Builds the document's score section from the reviewed score, ignoring any score entered afterwards. */

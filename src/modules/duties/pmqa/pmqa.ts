@@ -70,7 +70,7 @@ export type PmqaAssessmentTable = YearRowColumns &
     marks: string | null
     approvedOn: Day | null
     submittedOn: Day | null
-    /** The first submission, if the assessment was amended after it. */
+    /** The date on which the assessment was first submitted. Set only if it was amended afterwards. */
     firstSubmittedOn: Day | null
     assessedOn: Day | null
     /** The item scores that the assessor changed, as a JSON map from item code to hundredths. */
@@ -102,8 +102,9 @@ export const pmqaYearPath = (dutyId: string, name: string): string => `${dutyPat
 export const pmqaItemPath = (itemId: string, name: string): string => `${dutyItemPath(itemId)}/pmqa/${name}`
 
 /**
- * The amount of answer text that fits on two pages along with an item's headings, score and evidence. The limits allow
- * for a wider fallback font.
+ * Limits that keep one item of the PMQA (public sector management quality) assessment within two printed pages. The
+ * answer may take `lines` lines of `letters` characters, which leaves room for the headings, score and evidence. The
+ * limits allow for a wider fallback font.
  */
 export const pmqaPageLimits = {lines: 33, letters: 48, indent: 8, evidence: 120}
 

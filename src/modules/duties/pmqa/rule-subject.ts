@@ -44,7 +44,8 @@ export const pmqaRuleSubject: RuleSubject = {
         itemsIncomplete: incomplete.length,
         itemsScoredPastGate: pastGate.length,
         isComputed: official?.origin === 'confirmed',
-        // A hand-entered overall score is already the mean, as calculated by the system of ก.พ.ร. (OPDC).
+        // If a user typed in the overall score, use it as the mean of the category scores. The system of the Office of
+        // the Public Sector Development Commission (ก.พ.ร.) has already calculated it as that mean.
         meanOfCategories: official
           ? (official.origin === 'typed' ? official : (assessed ?? supported)).overall / 100
           : undefined,

@@ -6,17 +6,20 @@ import type {DutyTable} from '../duty.ts'
 import {isChecklistUnconfirmed} from '../list/warning.ts'
 
 /**
- * The basis of a PMQA score. `typed`: the score is entered by hand. `confirmed`: it is computed from check points that
- * the office has confirmed; `name` and `day` are null if they come from the office's own file or were confirmed in an
- * earlier release. `unconfirmed`: an earlier release computed it from unconfirmed check points.
+ * How a PMQA (public sector management quality) score was obtained. A `typed` score was entered by hand. An
+ * `unconfirmed` score was calculated by an earlier release, from a checklist that the office had not confirmed. A
+ * `confirmed` score was calculated from a checklist that `name` confirmed on `day`. Both are null if the checklist is
+ * the office's own file, or was confirmed in an earlier release.
  */
 export type ScoreBasis =
   | {kind: 'typed' | 'unconfirmed'}
   | {kind: 'confirmed'; source: string; name: string | null; day: Day | null}
 
 /**
- * Determines the basis of a year's PMQA score.
- * @param reviewed the data frozen at the review, if any. Reviews from earlier releases have no `basis`.
+ * Determines how a year's PMQA (public management quality) score is obtained: typed in by hand, or calculated from a
+ * confirmed or unconfirmed checklist.
+ * @param reviewed the snapshot saved when the assessment was reviewed, if any. Snapshots from earlier releases have no
+ * `basis`.
  */
 export function findScoreBasis(duty: DutyTable, reviewed: {basis?: ScoreBasis} | null): ScoreBasis {
   if (reviewed?.basis) return reviewed.basis
@@ -30,7 +33,10 @@ export function describeScoreBasis(basis: ScoreBasis, t: Translate): string {
   return name && day ? t('pmqa.basis.confirmedBy', {source, name, day}) : t('pmqa.basis.confirmed', {source})
 }
 
-/** Scores from the system of ก.พ.ร., in hundredths. `categories` is keyed by the category's number. */
+/**
+ * PMQA scores copied by hand from the system of the Public Sector Development Commission (ก.พ.ร.), in hundredths.
+ * `categories` is keyed by category number.
+ */
 export type EnteredTotals = {overall: number; categories: Record<string, number>}
 
 /** The overall and category scores in hundredths, either entered by hand or computed. */

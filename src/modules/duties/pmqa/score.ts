@@ -1,5 +1,5 @@
-// Calculates PMQA scores, in which a gated level counts only if the lower levels are complete. Scores stay exact
-// fractions until output, so that nothing is rounded twice.
+// Calculates the scores of a PMQA (public sector management quality) assessment. A level marked `gated` earns points
+// only if all lower levels are complete. Scores stay exact fractions until output, so that nothing is rounded twice.
 
 /**
  * A scoring level from the year's PMQA checklist. `worth` is the points that an item earns by meeting all the level's
@@ -8,7 +8,10 @@
  */
 export type PmqaLevel = {name: string; worth: number; gated: boolean; from: number; indicator: number}
 
-/** How many check points of one level are met. */
+/**
+ * A PMQA criterion has a list of check points for each maturity level. `all` is the number of check points at one
+ * level, and `done` is how many the office meets.
+ */
 export type CheckPointCount = {done: number; all: number}
 
 export type ScoreFraction = {over: bigint; under: bigint}
@@ -74,8 +77,9 @@ export const findPmqaBand = (levels: readonly PmqaLevel[], overall: number): Pmq
   levels.findLast(({from}) => overall >= from * 100) ?? null
 
 /**
- * Converts an overall score to an indicator score in hundredths, interpolating linearly between bands. Returns null
- * below the lowest band, for which no value is defined.
+ * Converts an overall PMQA (public management quality) score to a performance indicator score, in hundredths. Each of
+ * `levels` maps a score threshold to an indicator score, and values between thresholds are interpolated linearly.
+ * Returns null below the lowest threshold, where no score is defined.
  */
 export function toIndicatorScore(levels: readonly PmqaLevel[], overall: number): number | null {
   const low = findPmqaBand(levels, overall)

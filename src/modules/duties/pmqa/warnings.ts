@@ -6,7 +6,10 @@ import type {PmqaYear} from './evaluation.ts'
 import {formatPmqaScore} from './score.ts'
 import {describeScoreBasis} from './score-basis.ts'
 
-/** Returns the warnings about the year's list and its scoring. */
+/**
+ * Returns two kinds of warning for a PMQA year. One names checklist entries that lack valid scoring data. The other
+ * names items whose saved score is higher than their check points now support.
+ */
 export function listPmqaScoringWarnings({wrong, pastGate}: PmqaYear, t: Translate): string[] {
   return [
     ...(wrong.length > 0 ? [t('pmqa.wrongList', {places: wrong.join(', ')})] : []),
@@ -35,8 +38,8 @@ export function buildPmqaDocumentNotes({duty, basis, assessment, marks, own}: Pm
 }
 
 /**
- * Describes the basis of the scores in a year's table. Hand-entered scores replace those computed from unconfirmed
- * check points.
+ * Describes where the scores in a year's PMQA table come from. If the office has not confirmed the checklist, scores
+ * entered by hand take precedence over calculated ones.
  */
 export function describeScoreTableBasis({basis, own, assessed}: PmqaYear, t: Translate): string {
   if (basis.kind !== 'unconfirmed' || own?.origin !== 'typed') return describeScoreBasis(basis, t)

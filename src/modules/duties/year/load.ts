@@ -55,7 +55,10 @@ export async function requireDutyYearIncludingDestroyed(
   return buildPageContext(ctx, deps, duty, createPermissionCheck(ability, dutySubject, duty), action)
 }
 
-/** Loads the duty year in the URL. A destroyed year is not found, because it has no subpages. */
+/**
+ * Loads the record of one duty in one fiscal year, by the ID in the URL. Throws not-found if its data has been
+ * destroyed, because a destroyed year has no subpages.
+ */
 export async function requireDutyYear(...args: Parameters<typeof requireDutyYearIncludingDestroyed>) {
   const read = await requireDutyYearIncludingDestroyed(...args)
   if (read.duty.destroyedOn) throw notFound()

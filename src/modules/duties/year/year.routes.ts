@@ -137,8 +137,8 @@ export function dutyYearRoutes(router: Routes, deps: Deps): void {
     fields: {seen: field.hidden(z.unknown().transform(String))},
     async model(year, shown) {
       const list = loadChecklist(deps, year.duty.kind, year.duty.fiscalYear)
-      // A rejected form is redisplayed with the current checklist, so it must carry the current hash instead of the
-      // submitted one.
+      // `seen` is the hash of the checklist that the user is shown. After an error, the form shows the current
+      // checklist again, so use the current hash and not the submitted one.
       const hidden = [{name: 'seen', value: list.head.listHash}]
       return {...(await withNotes(shown, await listChanges(year, list))), hidden}
     },
@@ -187,7 +187,8 @@ export function dutyYearRoutes(router: Routes, deps: Deps): void {
 function checkForChecklistUpdate(deps: Deps, duty: DutyTable): {changed: boolean; wrong: Message | null} {
   try {
     const {listHash, listYear} = loadChecklist(deps, duty.kind, duty.fiscalYear).head
-    // A checklist that the office has edited is superseded only by a later year's file.
+    // Report an update if the checklist file differs from the one that this duty uses. If the office has edited its
+    // checklist, report it only if the file is for a later year.
     return {changed: listHash !== duty.listHash && (!duty.listEditedOn || listYear > duty.listYear), wrong: null}
   } catch (error) {
     if (!(error instanceof Refusal)) throw error

@@ -105,7 +105,7 @@ export const appealDecidedStep = defineStepKind({
   details(at, {by, outcome, penalty, ocscAsked}, refuse) {
     const was = findPenaltyInForce(at)?.details.penalty ?? 'ภาคทัณฑ์'
     const heavier = penalty === null ? null : penalties.indexOf(penalty) - penalties.indexOf(was)
-    // A salary deduction or reduction can be changed in its rate alone, keeping the same type of penalty.
+    // An appeal can lighten or increase a salary penalty without changing its type, by changing only the percentage.
     const isOtherRate = heavier === 0 && findPenaltyInForce(at)?.details.cutPercent !== null
     if (outcome !== 'reduced' && outcome !== 'increased') {
       if (penalty !== null) refuse('penalty', 'penalty.problem.notForThis')

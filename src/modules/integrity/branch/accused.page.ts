@@ -42,7 +42,8 @@ async function leavingNotice(reading: DocketPageContext, who: AccusedTable, {on,
   const links = kinds.map((kind) =>
     noticeItem(t('branch.news.record', {step: t(`docket.step.${kind}`)}), newStepPath(opened.docket.id, kind, who.id)),
   )
-  // An accused who transfers stays in service, so no time limit starts.
+  // Leaving the service starts time limits for the disciplinary case. A transfer does not, so this notice lists no
+  // deadlines.
   if (how === 'moved')
     return {
       title: t('branch.news.movesOut', {name: who.name}),

@@ -1,6 +1,6 @@
-// The two routes to a penalty without an inquiry: an anti-corruption body's finding, and a manifest offence. A finding
-// of ป.ป.ช. (NACC) or ป.ป.ท. (PACC) replaces screening and inquiry (NC-02, NC-05, PC-01), and can be sent back for
-// review.
+// Docket steps for the two cases in which a penalty needs no inquiry. One is a manifest offence. The other is a finding
+// by an anti-corruption commission, ป.ป.ช. (NACC) or ป.ป.ท. (PACC). Such a finding replaces screening and inquiry
+// (NC-02, NC-05, PC-01), and can be sent back to the commission for review.
 
 import {loadRuleDeadlines} from '#modules/compliance'
 import {linesToBlocks} from '#services/approvals'
@@ -192,7 +192,8 @@ export const manifestOffenceStep = defineStepKind({
     if (!absentFrom) refuse('absentFrom', 'branch.problem.absentFrom')
     if (!absentFrom) return stated
     const days = (await loadRuleDeadlines(at.deps, at.db, {}, {absenceDays})).number('absenceDays', absentFrom)
-    // The count includes the first day of absence and any holidays during it.
+    // Find the first date on which the absence exceeds the limit of `days` days. The first day of absence counts, and
+    // so do holidays.
     const day = addDays(absentFrom, days)
     const left = findAccusedLeavingDate(at)
     if (at.today < day || (left !== null && left <= day)) refuse('absentFrom', 'branch.problem.tooShort', {days, day})

@@ -41,7 +41,10 @@ export type HandedOverMatter = {
 
 export type CentreHandover = {
   unitId: string
-  /** The centre's number for the matter and, in `centreOn`, the date on which the centre received it. */
+  /**
+   * The matter's reference number at the Damrongtham complaint centre. `centreOn` is the date on which the centre
+   * received the matter.
+   */
   number: string
   centreOn: Day
   handedOn: Day
@@ -59,8 +62,8 @@ export type CentreHandover = {
 const dottedLine = '.'.repeat(40)
 
 /**
- * Creates a docket from the matters that the centre hands over. The user who hands them over is not assigned to the
- * docket.
+ * Creates a disciplinary docket from complaints (matters) that the Damrongtham centre hands over to HR. The user who
+ * hands them over is not assigned to the docket.
  * @returns the docket's ID, and the complainant ID for each matter
  */
 export async function createDocketFromHandover(tx: Tx, deps: Deps, handover: CentreHandover) {
@@ -94,7 +97,8 @@ export async function createDocketFromHandover(tx: Tx, deps: Deps, handover: Cen
     complainantIds.push(id)
     const again = matter.what === first.what ? [] : [`${matter.title}\n${matter.what}`]
     for (const text of [...again, ...matter.added]) await write({kind: 'added', details: {}, words: without(text)})
-    // Skip duplicates, because a notification to all petitioners is stored in every joined matter.
+    // Skip notes that were already copied from the first matter. They repeat because a notification sent to all
+    // petitioners is stored in each of the joined matters.
     for (const text of matter.noted.filter((each) => matter === first || !first.noted.includes(each)))
       await write({kind: 'note', details: {}, words: without(text)})
     await importHandoverFiles(tx, deps, {docketId: docket.id, unitId, complainantId: id}, matter.files)
@@ -104,7 +108,10 @@ export async function createDocketFromHandover(tx: Tx, deps: Deps, handover: Cen
   return {docketId: docket.id, complainantIds}
 }
 
-/** Removes a receipt code from an earlier docket, so that a matter that is handed over again can keep its code. */
+/**
+ * Detaches a petitioner's receipt code from an earlier docket. If the centre hands the same matter to HR a second time,
+ * the new docket can then use the same code.
+ */
 async function releaseReceiptCode(tx: Tx, unitId: string, receiptHash: string): Promise<void> {
   const earlier = await complainantByReceipt(tx.db, receiptHash)
   if (earlier) await complainants.change(tx, earlier, {receiptHash: null}, 'receipt-replaced', {unitId})

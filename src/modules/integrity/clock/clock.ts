@@ -21,7 +21,10 @@ type DeadlineKind = {
   steps: DocketStepName[]
   /** The deadline is shared by everyone who is accused together. */
   joint?: true
-  /** With `lapses`, a missed deadline expires instead of becoming overdue, because nothing remains to be done. */
+  /**
+   * Set to 'lapses' if nothing remains to be done once the deadline has passed, such as when a person's time to respond
+   * runs out. The deadline then expires instead of becoming overdue.
+   */
   after?: 'lapses'
 }
 
@@ -96,16 +99,19 @@ export type DocketDeadline = {
 export const isLimitInYears = (number: DisciplineParameterName | null): boolean => number?.endsWith('Years') ?? false
 
 /**
- * Overrides for calculating a deadline. `lawOn` selects the law in force on that date instead of on the start date.
- * `facts` overrides the values passed to the compliance rule. This matters for a rule with several consecutive
- * deadlines, which returns an earlier deadline if the dates of the later stages are empty.
+ * Optional overrides for calculating a deadline. `lawOn` selects the law in force on that date instead of on the start
+ * date. `facts` replaces values passed to the compliance rule. For example, if a rule has a deadline for each stage of
+ * a case, clearing the later stages' dates makes it return an earlier stage's deadline.
  */
 type DeadlineOverrides = Partial<Pick<DocketDeadline, 'whose' | 'number' | 'count' | 'addedDays'>> & {
   lawOn?: Day | null
   facts?: Facts
 }
 
-/** Starts a deadline, or returns an empty list if there is no start date yet. */
+/**
+ * A function that calculates a deadline running from the date `from`. It returns the deadline in an array, which is
+ * empty if there is no start date yet.
+ */
 export type DocketDeadlineFactory = (
   name: DocketDeadlineName,
   from: Day | null | undefined,

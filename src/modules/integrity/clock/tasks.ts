@@ -57,8 +57,8 @@ function buildDocketTasks(dockets: DocketWithDeadlines[], today: Day): Task[] {
 }
 
 /**
- * Returns the form of the step that meets all these deadlines, if there is exactly one such step and the user may take
- * it.
+ * Finds the form that a docket's deadline task links to. There is one only if a single docket step meets all the given
+ * deadlines and the user may take that step.
  */
 function findTaskForm(docket: ActiveDocket, clocks: DocketWithDeadlines['clocks']): Pick<Task, 'form'> {
   const [form, ...others] = new Set(

@@ -15,14 +15,14 @@ import {type DocketDeadline, getDeadlineKind} from './clock.ts'
 import {listDocketDeadlines} from './clocks.ts'
 
 /**
- * A link to the step that meets a deadline. `isOnly` means that no other step can meet it now, so its form can be
- * opened directly.
+ * A link to the docket step that the user can take to meet a deadline. `isOnly` is true if no other available step
+ * would meet it, so the step's form can be opened directly.
  */
 export type DeadlineStepLink = {kind: DocketStepName; by: Exclude<DocketAction, 'read'>; href: string; isOnly: boolean}
 
 /**
- * Finds a step that meets the deadline and can be taken now, preferring an expected next step to one that is merely
- * possible.
+ * Finds a procedural step that can be recorded now to meet a docket's deadline. If several steps would do, the one that
+ * normally comes next is preferred to an optional one.
  */
 export function findDeadlineStep(
   dossier: Dossier,
@@ -42,8 +42,8 @@ export function findDeadlineStep(
 }
 
 /**
- * An unmet deadline with the step that meets it (`way`). `place` is the accused's number in a docket with several
- * accused.
+ * A deadline in a disciplinary case that has not been met yet. `way` links to the form for the step that would meet it.
+ * If the docket has several accused, `place` is the number of the one concerned.
  */
 type UnmetDeadline = {clock: DocketDeadline; way: DeadlineStepLink | null; place: number | null}
 /**

@@ -81,7 +81,7 @@ export const listIdentityCustodianCandidates = ({duties}: Dossier, namedBy: stri
 ]
 
 /**
- * Names the custodian of a docket's complainant data.
+ * Appoints a docket's custodian, who may see the complainant's identity and open their confidential files.
  * @throws Refusal not-found; forbidden; invalid
  */
 export async function appointIdentityCustodian(tx: Tx, docketId: string, accountId: string): Promise<void> {

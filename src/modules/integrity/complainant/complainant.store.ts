@@ -76,8 +76,8 @@ const unacknowledgedQuery = cachedQuery((db: Reader, {rows}: {rows: SqlCondition
 export async function listIdentityRevealReviewTasks({db}: Deps, {ability}: Caller): Promise<Task[]> {
   const rows = await unacknowledgedQuery(db, {rows: docketAccessCondition(ability, 'assign')})
   return rows.map(({id, reference, times}) => ({
-    // Include the docket's reference in the label's values. Notifications identify this type of task by those values,
-    // and would otherwise treat the tasks of different dockets as one.
+    // Notifications tell these tasks apart by `label.values`. Without the docket's reference number there, the tasks of
+    // different dockets would count as one task.
     label: {key: 'complainant.tile', values: {reference}},
     about: {key: 'deadline.about', values: {reference}},
     count: Number(times),

@@ -31,7 +31,7 @@ export type ComplainantTable = DocketRowColumns & {
   letterHash: string
 }
 
-/** The subject under which a complainant's sealed files are stored. */
+/** The record type to which a complainant's encrypted, confidential files are attached. */
 export const complainantSubject = 'Complainant'
 
 const reportPath = '/report'

@@ -16,7 +16,10 @@ import {buildStepDocumentBody} from '../step/step-wording.ts'
 const listNotifiedTopics = (dossier: Dossier) =>
   listStepsIncludingEarlierProceedings({...dossier, who: null}, 'told').map(({details}) => details.what)
 
-/** Returns the notification that the complainant is still owed, if any. A joined docket has no result of its own. */
+/**
+ * Returns what the complainant has yet to be told: that the complaint was received, or its result. Returns null if
+ * nothing is due. A docket that was merged into another has no result of its own to report.
+ */
 export function findOwedComplainantNotice(dossier: Dossier): 'receipt' | 'result' | null {
   const {state} = dossier.docket
   const told = listNotifiedTopics(dossier)
@@ -60,7 +63,8 @@ export const complainantNotifiedStep = defineStepKind({
       refuse('words', 'complainant.problem.oneSentence', {most: maxSentenceLength})
     return {what}
   },
-  // The letter omits the complainant's name. The custodian writes it on the envelope.
+  // The letter does not name the complainant. The officer who guards the complainant's identity (the custodian) writes
+  // the name on the envelope.
   paper: async (at, {details: {what}, words: text}) => ({
     form: 'letter',
     title: thai(`complainant.what.${what}`),
@@ -96,7 +100,7 @@ export const complainantAddedInformationStep = defineStepKind({
   words: 'required',
   files: 'optional',
   details: () => ({}),
-  // Update the access bars, because the new text may name someone.
+  // Recalculate who is barred from the docket, because the new text may name further people.
   async done(tx, at) {
     await refreshDocketAccess(tx, at.docket.id)
     await raiseAlertsForNewAccessBars(tx, at)

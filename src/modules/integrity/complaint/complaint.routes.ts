@@ -47,8 +47,8 @@ export function complaintRoutes(router: Routes, deps: Deps): void {
       }))
       return {...page, groups}
     },
-    // Validate here only if a field failed to parse. Otherwise `handle` validates, and reports every unknown official
-    // and invalid file.
+    // If a field failed to parse, `handle` will not run, so report the other errors here. Otherwise leave validation to
+    // `handle`, which reports every unknown official and invalid file.
     check: async (input, unitId, ctx) =>
       Object.values<unknown>(input).includes(undefined) ? (await examine(input, unitId, ctx)).problems : [],
     async handle(unitId, input, {ctx}) {

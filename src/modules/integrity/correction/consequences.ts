@@ -1,4 +1,5 @@
-// The derived values of a docket that correction forms preview before saving.
+// Previews the effects of correcting a docket, such as its new status and deadlines. Correction forms show them before
+// the user saves.
 import type {Deps, Reader, Translate} from '#core'
 import {loadOfficialPositionsOnDate} from '#modules/personnel'
 import {holidayCalendar} from '#services/settings'

@@ -94,7 +94,8 @@ export async function correctStep(
 
   const {unitId} = before.docket
   const {reason} = correction
-  // The audit trail stores none of a docket's text, so the previous version is kept as a copy in the docket.
+  // Keep the step's old version as an extra row marked 'corrected'. It would otherwise be lost, because the audit trail
+  // stores none of a docket's text.
   const copy = {...row, state: 'corrected', paper: null, typed: null, withdrawnReason: reason} as const
   await docketSteps.add(tx, copy, 'step-withdrawn', {unitId})
   await docketSteps.change(tx, row, {...(await buildStepColumns(tx, at, step)), accusedId}, 'step-corrected', {unitId})
@@ -109,8 +110,8 @@ export async function correctStep(
   await attachUploads(tx, step.uploads, {...record, subject: docketStepSubject, sealWith: deps.keys})
   const isSamePaper = step.onDay === row.onDay && step.letter === row.letter && step.signer === getStepPaperSigner(row)
   const power = at.fromPaper && (await loadStepSigningPolicy(buildRecordingContext(tx, deps), kind, at, id))
-  // Replace the record that this step was signed on paper. Any verification by a second person, and any alert, applied
-  // to the old content and must be repeated for the corrected step.
+  // If the step was signed on paper, its signature may have to be recorded again. Any second person's verification and
+  // any alert covered only the old content, so they must be repeated for the corrected step.
   if (
     power &&
     (!isSamePaper || power.isOwnMatter || power.alert || filterUploadsByField(sent.uploads, 'scans').length > 0)

@@ -106,7 +106,8 @@ export function stepCorrectionRoutes(router: Routes, deps: Deps): void {
       signedOn: row.onDay,
       signerChanges: await findSignerChanges(deps.db, stepTemplate.name, row.id),
     }),
-    // Orders need no confirmation of a duplicate number, because the register of orders rejects a number that is taken.
+    // Ask the user to confirm a letter number that is already in use. An order does not get that question, because the
+    // register of orders rejects duplicate numbers outright.
     questions: ({row, ...at}, {letter, signedOn}) =>
       findDocketStepKind(row.kind)?.isOrder
         ? listOrderNumberConfirmations(at, findDocketStepKind(row.kind), {letter, onDay: signedOn ?? row.onDay})

@@ -67,9 +67,9 @@ function hasValidReferences({steps}: Dossier, {details}: DocketStep): boolean {
 }
 
 /**
- * Whether a change to the docket invalidates a step. For example, a step may record that a document was served on the
- * accused. If that document is withdrawn, the step would refer to an earlier document, and wrongly let the accused read
- * it.
+ * Whether `step` stops being valid when the docket changes from `before` to `after`. For example, take a step recording
+ * that a document was delivered to the accused. If that document is withdrawn, the step would point to an earlier
+ * document instead, and wrongly let the accused read it.
  */
 const becomesInvalid = (before: Dossier, after: Dossier, step: DocketStep): boolean =>
   [wereStepPreconditionsMet, hasValidReferences].some((holds) => holds(before, step) && !holds(after, step)) ||

@@ -237,7 +237,7 @@ export const disposableDockets: DisposableRecordType = {
     },
   },
   async lock(tx, id) {
-    // Lock the leading docket first, so that no further docket can be joined to it.
+    // Lock the main docket before the dockets merged into it, so that no other docket can be merged into it meanwhile.
     await dockets.locked(tx, id, null)
     for (const joined of (await loadJoinedGroupLookup(tx.db))(id).slice(1)) await dockets.locked(tx, joined, null)
   },
@@ -258,7 +258,10 @@ export const findDestroyedDocket = (db: Reader, ability: Ability, id: string) =>
     .where(visible(ability, 'read', docketSubject, 'docket'))
     .executeTakeFirst()
 
-/** Lists the retained orders of a destroyed docket, unless the user is barred from it. */
+/**
+ * Lists the official orders that were kept when the rest of a docket (case file) was destroyed. Returns none if the
+ * user is barred from that docket.
+ */
 export const listDestroyedDocketOrders = (db: Reader, ability: Ability, id: string) =>
   db
     .selectFrom('docketStep')

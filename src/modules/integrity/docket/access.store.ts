@@ -13,8 +13,9 @@ export const canAccessSomeDocket = (ability: Ability, action: DocketAction = 're
   canSome(ability, action, docketSubject) || canSome(ability, action, 'DocketDuty')
 
 /**
- * Options for an access condition. `few` looks up assignments and bars per docket, which for a few dockets is faster
- * than collecting all of the user's rows.
+ * Options for the SQL condition that checks a user's access to dockets. Set `few` if the query covers only a few
+ * dockets. The user's assignments and exclusions are then looked up for each docket, which is faster than loading all
+ * of them.
  */
 type Scope = {table: 'docket' | 'earlier'; few: boolean}
 
@@ -31,7 +32,8 @@ function condition(texts: TemplateStringsArray, ...parts: (SqlCondition | string
 }
 
 function hasMatchingRow({table, few}: Scope, rows: 'docket_bar' | 'docket_duty', userCondition: SqlCondition) {
-  // The `case` expression hides the user's condition from the query planner, as `withoutIndex` does.
+  // Wrapping `userCondition` in `case` stops the query planner from choosing an index for it. `withoutIndex` uses the
+  // same technique.
   return few
     ? condition`exists (select 1 from ${rows} where docket_id = ${table}.id and case when ${userCondition} then 1 else 0 end = 1)`
     : condition`${table}.id in (select docket_id from ${rows} where ${userCondition})`
@@ -83,7 +85,7 @@ export const docketAccessCondition = (
   {few = false} = {},
 ): SqlCondition => condition`(docket.destroyed_on is null and ${joinedAccessCondition(ability, action, few)})`
 
-/** Selects the dockets that the user may read, including the remains of destroyed dockets. */
+/** Selects the dockets that the user may read, including those whose content has been destroyed. */
 export const selectDocketsIncludingDestroyed = (db: Reader, ability: Ability) =>
   db.selectFrom('docket').where(joinedAccessCondition(ability, 'read', false))
 

@@ -14,7 +14,10 @@ import type {DocketBarTable, PersonReference} from './tables.ts'
  */
 export type DocketOfficeHolder = PersonReference & {
   holds: CaseManagerRole[]
-  /** The offices for which this person's account has the role. Only these make the person eligible as case manager. */
+  /**
+   * The roles assigned to this person's user account. Holding a position (`holds`) is not enough to become a case
+   * manager; the account must have the role.
+   */
   roles: CaseManagerRole[]
   lastSignInAt?: string | null
 }
@@ -121,7 +124,10 @@ export function determineDocketExclusionReasons(
   })
 }
 
-/** Loads the relatives, and returns for each person the reason for barring them from the docket, or null. */
+/**
+ * Returns, for each person, why they must be denied access to the disciplinary case, or null if there is no reason. It
+ * first loads the family relationships of these people and of the accused.
+ */
 export const loadDocketExclusionReasons = async (
   {db, today}: {db: Reader; today: Day},
   dossier: Dossier,

@@ -48,7 +48,10 @@ export type InquiryOpinion = {
 /** An order's effect on the personnel file, as stated in the order. */
 export type PersonnelFileEffect = {
   becomes: 'suspended' | 'removed' | 'out' | 'back' | null
-  /** The effective date. Null means the date of signature, and `month` the first day of that month. */
+  /**
+   * The date on which the order takes effect. Null means the date on which it is signed. The special value `month`
+   * means the first day of the month in which it is signed.
+   */
   from: Day | null
   positionNumber?: string | null
   salaryBy?: number
@@ -61,8 +64,8 @@ export const grievanceCauses = ['below', 'governor', 'director-general', 'highes
 /** The details of each type of step, keyed by step name. Amounts are in satang. */
 export type DocketStepDetails = {
   /**
-   * A case diary note. `admits` is set if the note confirms that a committee member still controls their own account.
-   * It holds the ID of the audit event which suggested that someone else might control that account.
+   * A note in the case diary. An audit event may suggest that someone else has taken over a committee member's account.
+   * If this note confirms that the member still controls the account, `admits` holds that event's ID.
    */
   note: {admits?: string}
   /** `sha256` is the hash of a file's original content. The `file` table stores the hash of its encrypted form. */
@@ -121,9 +124,15 @@ export type DocketStepDetails = {
      * when their positions are of different types.
      */
     rankConfirmed?: boolean
-    /** The order was signed on paper, and is recorded even if the committee is wrongly composed. */
+    /**
+     * Set if the appointment order was already signed on paper. Such an order is recorded even if the committee's
+     * membership breaks the rules.
+     */
     asSigned?: true
-    /** The position of the disciplinary authority who appoints the committee jointly with the governor. */
+    /**
+     * If another disciplinary authority appoints the inquiry committee jointly with the governor, this is that person's
+     * job title.
+     */
     together?: string
   }
   'members-changed': {members: InquiryMember[]; chairBelowAccused: boolean; rankConfirmed?: boolean; asSigned?: true}
@@ -132,7 +141,10 @@ export type DocketStepDetails = {
    * The step's date is the date of delivery or posting. `knownOn` is the date on which the accused is deemed served.
    */
   'order-served': {way: DocumentServiceMethod; knownOn: Day}
-  /** `decideBy` is the deadline for deciding the objection. If it passes, the member is removed on the next day. */
+  /**
+   * An objection to a member of the inquiry committee. If it is not decided by `decideBy`, that member is removed from
+   * the committee on the next day.
+   */
   objection: {memberKey: string; ground: string; decideBy: Day; late?: boolean}
   'objection-answered': {objectionStepId: string}
   'objection-decided': {objectionStepId: string; upheld: boolean}
@@ -244,7 +256,10 @@ export type DocketStepDetails = {
    */
   'entry-withdrawn': {stepIds?: string[]}
 
-  /** `outlives` means that the amendment is retained when the docket is destroyed, like the order that it amends. */
+  /**
+   * A step that amends the document of the step `paperStepId`. If that document is an order that is kept after the
+   * docket is destroyed, `outlives` is true, and the amendment is kept too.
+   */
   amended: {paperStepId: string; outlives: boolean}
   /** `stepIds` lists the revoked step and the steps that depend on it. */
   revoked: {stepIds: string[]; outlives: boolean}

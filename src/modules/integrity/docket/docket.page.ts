@@ -18,8 +18,8 @@ import {deriveProceedingsState, docketStateAfterStep} from './state.ts'
 import type {DocketTable} from './tables.ts'
 
 /**
- * The stages of the progress indicator, which summarise the docket states. Each stage is named after its first state
- * and lasts until the next stage.
+ * The stages shown in a docket's progress indicator. Each stage covers several consecutive docket states, and is named
+ * after the first of them.
  */
 const stages = ['received', 'grieved', 'investigating', 'minor', 'report', 'no-grounds', 'appealed', 'final'] as const
 type Stage = (typeof stages)[number]

@@ -61,9 +61,9 @@ async function hasBar(db: Reader, ability: Ability, id: string): Promise<boolean
 }
 
 /**
- * Whether the docket's existence must be hidden from the user. Stored access bars decide this for most users. Auditors
- * get no stored bar but can see the dates of confidential records, so the function also checks whether the docket
- * concerns the auditor.
+ * Whether the docket's existence must be hidden from the user. For most users this is true if an access restriction
+ * (bar) is stored for them. None is stored for auditors, although they can see the dates of confidential records. For
+ * an auditor, the function therefore checks directly whether the docket concerns them.
  */
 async function isBarred(deps: Source, ability: Ability, id: string): Promise<boolean> {
   const {db, clock} = deps
@@ -73,8 +73,8 @@ async function isBarred(deps: Source, ability: Ability, id: string): Promise<boo
     .select(['id as accountId', 'officialId', 'name'])
     .where('id', 'in', selectRoleHolders(db, ['auditor'], clock.today()))
     .execute()
-  // Only the user's permissions are available here, without an account ID. Find out which auditor the user is by
-  // testing `heed`, a permission that users have only on their own access bars.
+  // We have the user's permissions but not their account ID, so work out which auditor they are. Users have the `heed`
+  // permission only on access bars that name their own account, so only the user's own account passes this test.
   const reader = auditors.find(({accountId}) => can(ability, 'heed', 'DocketBar', {accountId, liftedReason: null}))
   return reader !== undefined && concernsPerson(deps, reader, id)
 }

@@ -75,8 +75,9 @@ export async function listRegisteredOfficeHolders(
 }
 
 /**
- * Lists everyone who could receive dockets through an office, merging accounts and the personnel register. A caller
- * that processes many dockets should preload `registered`.
+ * Lists everyone whose post, such as governor, could bring dockets to them. People are collected from both user
+ * accounts and the personnel register. When processing many dockets, load the register's people once and pass them as
+ * `registered`.
  */
 export async function listDocketOfficeHolders(
   db: Reader,

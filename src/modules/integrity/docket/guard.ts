@@ -1,4 +1,5 @@
-// Bars everyone whom a docket concerns, and routes the docket to the first case manager whom it does not concern.
+// Denies access to a docket to everyone involved in the case. Assigns the docket to the first case manager who is not
+// involved.
 
 import type {Tx} from '#core'
 import {invalidateAllAbilities} from '#services/accounts'
@@ -46,9 +47,9 @@ const firstDesk = (free: readonly DocketOfficeHolder[]) =>
   caseManagerRoles.find((desk) => free.some(({roles}) => roles.includes(desk)))
 
 /**
- * Chooses the role that will manage a docket, from the officials who are not barred from it. If the chief auditor (the
- * fallback) is the only candidate who has ever signed in, the chief auditor is chosen, so that the docket does not go
- * unread.
+ * Chooses the role that will manage a docket: the first of `caseManagerRoles` held by someone in `free` (the people not
+ * barred from it). There is one exception, so that the docket does not go unread. If only the chief auditor, normally
+ * the last resort, has ever signed in, the chief auditor is chosen.
  */
 export function chooseCaseManagerRole(free: readonly DocketOfficeHolder[]): CaseManagerRole | null {
   const inUse = free.filter(({lastSignInAt}) => lastSignInAt)
@@ -56,8 +57,9 @@ export function chooseCaseManagerRole(free: readonly DocketOfficeHolder[]): Case
 }
 
 /**
- * Updates a docket's access bars, assignments and case manager. Call it after any change to whom the docket concerns or
- * who could receive it. `named` lists the offices that the sender says it concerns.
+ * Recalculates who is barred from a docket, who is assigned to it and who manages it. Call it after any change to the
+ * people whom the case concerns or who could handle it. `named` lists the positions that the complainant says are
+ * involved, and their holders are barred.
  * @returns the updated dossier
  */
 export async function refreshDocketAccess(
@@ -88,8 +90,8 @@ export async function refreshDocketAccess(
   for (const duty of ended)
     await docketDuties.change(tx, duty, {endedOn: tx.today}, 'duty-ended', {unitId: docket.unitId})
   const desk = chooseCaseManagerRole(watchers.filter((one) => !excluded.includes(one)))
-  // Raise an alert, because granting a role to a friend could otherwise silently take the docket from the fallback case
-  // manager.
+  // Raise an alert when a docket passes from the fallback case manager (the chief auditor), or from no manager, to
+  // another role. Otherwise someone could quietly move the case to a friend, just by granting that friend the role.
   const isTakenOver = docket.desk === null || docket.desk === fallbackCaseManagerRole
   const alert = isTakenOver
     ? {key: 'dockets.alert.routed', values: {from: deskName(docket.desk), to: deskName(desk)}}

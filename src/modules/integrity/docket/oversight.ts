@@ -23,7 +23,8 @@ const isReviewer = ({roles}: DocketOfficeHolder) =>
   roles.includes(fallbackCaseManagerRole) || roles.includes('governor')
 
 /**
- * Checks that the docket's access bars leave a reviewer, other than the acting user, who can see its alerts.
+ * Checks that someone other than the acting user can still review a docket's alerts. The reviewers are the chief
+ * auditor and the governor, unless they are barred from the docket.
  * @throws Refusal conflict
  */
 export async function requireAlertReviewer(tx: Tx, dossier: Dossier, problem: string): Promise<void> {
@@ -36,9 +37,8 @@ export async function requireAlertReviewer(tx: Tx, dossier: Dossier, problem: st
 
 /**
  * Raises an alert for each senior official who has just been barred from a docket. Call it after any change by staff
- * that may add bars. A barred person cannot see the docket's alerts either. Barring the last person who can review
- * those alerts is therefore rejected if it is done by hand, or if something still awaits review.
- * @throws Refusal conflict
+ * that may add bars. A barred person cannot see the docket's alerts, so someone must be left to review them.
+ * @throws Refusal conflict if the last reviewer is barred manually, or while something still awaits review
  */
 export async function raiseAlertsForNewAccessBars(tx: Tx, before: Dossier, {byHand = false} = {}): Promise<void> {
   const after = await lockDocket(tx, before.docket.id)

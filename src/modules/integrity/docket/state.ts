@@ -84,8 +84,8 @@ export const isUndecidedCase = (state: DocketState): boolean =>
   stateIndex('investigating') <= stateIndex(state) && stateIndex(state) <= stateIndex('resolved')
 
 /**
- * Whether a step may change the current state. Screening never moves a later state back, and a final state is not
- * changed by steps about the whole docket.
+ * Whether a step may change the docket's status. A screening step may not once the case has moved beyond screening. A
+ * final status can be changed only by a step about an individual accused.
  */
 function canChangeState(state: DocketState, {kind, accusedId}: DocketStep): boolean {
   if (kind === 'screened')
@@ -132,7 +132,10 @@ export const listAccusedStates = (dossier: Dossier): DocketState[] =>
 const opensCase = (step: DocketStep) =>
   step.kind === 'finding-received' || (step.kind === 'screened' && step.details.end === 'ours')
 
-/** The columns of a docket that follow from its steps. */
+/**
+ * Calculates a docket's summary columns from its recorded steps: its state, when it became a case, when it closed, and
+ * which docket it was merged into.
+ */
 export function deriveDocketColumns(
   dossier: Dossier,
 ): Pick<DocketTable, 'state' | 'caseOn' | 'closedOn' | 'joinedToId'> {

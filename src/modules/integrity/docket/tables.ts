@@ -87,7 +87,7 @@ export type DocketDutyTable = Recorded &
   PersonReference & {
     docketId: string
     duty: 'officer' | 'investigator' | 'reader'
-    /** The number of the order that authorises a reader. */
+    /** If `duty` is 'reader', the number of the order that allows this person to read the docket. */
     letter: string | null
     untilOn: Day | null
     /**

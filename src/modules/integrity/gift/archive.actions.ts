@@ -35,8 +35,8 @@ async function findEditionNumber({db}: Tx, id: string, editionId: string | undef
 }
 
 /**
- * Archives an issued report after a change to its record. A changed text becomes a further edition, which keeps the
- * registry's number. The caller has checked the permission.
+ * Archives an issued gift report again after the gift's record has changed. If the text differs, it is stored as a new
+ * edition with the same registry number. The caller must check the permission.
  */
 export async function archiveGiftReport(tx: Tx, deps: Deps, id: string, archiving: ArchiveOptions = {}): Promise<void> {
   const {on = tx.today, reason = null, letter, isSamePaper = false, ...original} = archiving
@@ -50,7 +50,8 @@ export async function archiveGiftReport(tx: Tx, deps: Deps, id: string, archivin
     ? {letter, signedOn: null}
     : isNewEdition && (await findEditionNumber(tx, id, earlier.at(-1)?.id))
   const record = {subject: giftSubject, subjectId: id, unitId: gift.unitId}
-  // A report that was sent to the ministry already has its number in `sentUpLetter`.
+  // Store the document number with the archived gift report, unless the report went to the ministry. That report's
+  // number is already stored in `sentUpLetter`.
   const input = numbered && !gift.sentUpLetter ? {...original, numbered} : original
   await attachSignedOriginal(tx, deps, {kind, subjectId: id, record}, input)
 }

@@ -176,7 +176,10 @@ export async function recordGiftReturnOrHandover(
   await attachGiftFiles(tx, gift, files)
 }
 
-/** Records or corrects which particulars the report lacked, and when the reporter supplied them. */
+/**
+ * Records or corrects which required details were missing from an official's gift report, and the date on which the
+ * official supplied them.
+ */
 export async function recordGiftReportCompleteness(tx: Tx, id: string, input: GiftCompletenessInput): Promise<void> {
   const gift = await lockGiftForChange(tx, 'completeness', id, input.version)
   const itemsMissing = input.itemsMissing.length > 0 ? JSON.stringify([...new Set(input.itemsMissing)]) : null

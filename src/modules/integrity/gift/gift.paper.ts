@@ -99,7 +99,8 @@ export const editableGiftReport: EditableDocument = {
 }
 
 /**
- * Builds the signature block under the ruling. `decider` is kept for API clients, which read its two lines by index.
+ * Builds the signature block printed under the decision on a gift. The shorter `decider` list remains for API clients,
+ * which read its two lines by index.
  */
 async function buildRulingSignature(deps: Deps, db: Reader, gift: GiftTable, addressee: string) {
   const {decidedByName: name, decidedOn: day, unitId} = gift

@@ -72,7 +72,10 @@ function validateGiftReport(input: Partial<fields.GiftReportInput>, today: Day):
   ]
 }
 
-/** Patterns for the names of the fields in each collapsed section of the form. */
+/**
+ * Assigns the gift form's fields to its collapsed sections by field name. For example, names ending in 2 to 5 are the
+ * additional gift items.
+ */
 const collapsedSections = {items: /[2-5]$/, family: /^(receiver|relation|knownOn)$/, giver: /^(giverAddress|files)$/}
 
 async function reportModel(_: unknown, shown: ShownForm, ctx: Ctx) {

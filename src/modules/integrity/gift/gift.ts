@@ -32,7 +32,7 @@ export const giftItemKinds = [
   'digital',
 ] as const
 
-/** The particulars that a report must state (GF-03). */
+/** The details that an official must give when reporting a gift (legal requirement GF-03). */
 export const giftReportParticulars = ['receiver', 'giver', 'date', 'gift', 'value', 'reason'] as const
 
 export const listMissingGiftReportDetails = ({itemsMissing}: Pick<GiftTable, 'itemsMissing'>): string[] =>

@@ -13,6 +13,9 @@ export const isGiftReportIssued = ({decidedOn, sentUpOn}: GiftTable): boolean =>
 export const canKeepGift = ({giverIs, amount, receivedOn}: GiftTable, law: GiftLaw): boolean =>
   giverIs === 'relative' || amount <= law('customaryBaht', receivedOn) * 100
 
-/** Returns the possible rulings. If the gift is already returned or handed over, the ruling can only approve that. */
+/**
+ * Lists the decisions that can be made about a gift that an official reported, such as keeping or returning it. If the
+ * gift was already returned or handed over, the only possible decision is to approve that.
+ */
 export const listPossibleGiftRulings = (gift: GiftTable, law: GiftLaw): GiftOutcome[] =>
   gift.outcome ? [gift.outcome] : giftOutcomes.filter((each) => each !== 'kept' || canKeepGift(gift, law))

@@ -69,7 +69,10 @@ export function validateWitnessAnonymity(
   })
 }
 
-/** Returns every name with a title in a text, and the name, post or address of a witness if the text has one. */
+/**
+ * Lists the parts of a text that may identify a person. These are names preceded by an honorific such as นาย (Mr), and
+ * any mention of a witness's name, position or address.
+ */
 export const listMentionedPeople = (dossier: Dossier, text: string): string[] => [
   ...(cleanText(text).match(titledNamePattern) ?? []),
   ...[findWitnessMention(dossier, text) ?? []].flat(),

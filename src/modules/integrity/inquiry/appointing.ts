@@ -72,8 +72,8 @@ const isJointAppointment = (accused: readonly AccusedTable[]): boolean =>
   ['together', 'regulation'].includes(findJointInquiryAuthority({accused}).appointer ?? '')
 
 /**
- * Builds the form questions for the committee's seats. No single question is required, because an empty seat is
- * reported together with all other composition faults.
+ * Builds the form fields that name the inquiry committee's chair, members and secretary. Each field accepts an empty
+ * value, so that a missing person is reported together with all other errors in the committee's membership.
  */
 function buildCompositionQuestions(
   {fromPaper}: DocketStepContext,
@@ -176,9 +176,9 @@ type Composition = {
 }
 
 /**
- * Validates the committee's composition, because a wrong composition voids the whole inquiry. Uses today's positions,
- * which may have changed since the order was drafted. The rank of a `sittingChair` was checked earlier and is not
- * compared again.
+ * Validates the membership of an inquiry committee, because a wrongly composed committee voids the whole inquiry. Uses
+ * today's positions, which may have changed since the order was drafted. `sittingChair` is a chair who is already
+ * appointed, and whose rank is not compared with the accused's again.
  */
 async function validateComposition(
   at: DocketStepContext,

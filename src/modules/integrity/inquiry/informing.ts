@@ -50,8 +50,8 @@ const latestOrder = (committee: InquiryCommittee) =>
   filterStepsByKind(committee, 'inquiry-ordered', 'members-changed').at(-1) as DocketStep
 
 /**
- * Finds the docket step which records that the accused `who` was formally given the committee's appointment order,
- * either `order` or a later one.
+ * Finds the docket step in which the accused `who` was served with the order that appoints the inquiry committee. Only
+ * steps recorded since `order` are searched.
  */
 export const findOrderServedStep = (
   committee: InquiryCommittee,

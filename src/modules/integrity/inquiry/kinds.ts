@@ -20,8 +20,8 @@ import {findActiveInquiryCommittee, listAccusedUnderInquiry, requireInquiryCommi
 import {buildHeadedSection, buildInquiryOrderPreamble, formatAccusedList} from './wording.ts'
 
 /**
- * Lists the accused on whom the latest committee has reported and whose case is still undecided. The governor can order
- * a further inquiry into them, independently or at the request of the อ.ก.พ.
+ * Lists the accused whose case is still undecided after the latest inquiry committee has reported. The governor can
+ * order a further inquiry into them, with or without a request from the civil service sub-commission (อ.ก.พ.).
  */
 const listAccusedAwaitingDecision = (now: DocketSnapshot) =>
   listAccusedUnderInquiry(now, ['report']).filter((who) => determineProceedingsBasis({...now, who}) === 'inquiry')

@@ -1,5 +1,6 @@
-// The docket steps that extend a time limit, report a delayed inquiry to the ministry's อ.ก.พ., and notify ป.ป.ช. of an
-// inquiry into corruption.
+// Defines three steps of a disciplinary case. One extends a time limit. One reports a delayed inquiry to the ministry's
+// civil service sub-commission (อ.ก.พ.). One notifies the National Anti-Corruption Commission (ป.ป.ช.) of a corruption
+// inquiry.
 
 import {antiCorruptionAct, disciplinaryRegulation} from '../acts.ts'
 import {isCorruptionCase} from '../branch/basis.ts'
@@ -28,8 +29,8 @@ import {
 } from './wording.ts'
 
 /**
- * Groups the accused by the time limit that can be extended for them: the committee's inquiry or the governor's
- * decision.
+ * Sorts the accused by which deadline can currently be extended for them. `inquiry` lists those whom the committee is
+ * still investigating. `decision` lists those who await the governor's decision.
  */
 function groupAccusedByTimeLimit(now: DocketSnapshot) {
   const committee = findActiveInquiryCommittee(now)
@@ -100,8 +101,9 @@ export const timeExtendedStep = defineStepKind({
 })
 
 /**
- * Returns the latest inquiry if it concerns a serious offence and the letter `kind` has not been recorded for it. That
- * letter either reports a delay or notifies the NACC, and is required even after the case is closed.
+ * Returns the latest inquiry if it is about a serious offence and still lacks the letter named by `kind`.
+ * 'delay-reported' is the report of a delay, and 'nacc-told' is the notice to the anti-corruption commission (NACC).
+ * Such a letter is required even after the case is closed.
  */
 function findUnreportedInquiry(now: DocketSnapshot, kind: 'delay-reported' | 'nacc-told'): Inquiry | undefined {
   const inquiry =

@@ -45,8 +45,8 @@ import {
 type Purpose = DocketStepDetails['meeting']['purpose']
 
 /**
- * Returns the quorum, which is half of all members. A meeting on the charge or the opinion also needs at least the
- * minimum committee size, `fewest`.
+ * Returns how many members must attend an inquiry committee's meeting: half of them, rounded up. A meeting that decides
+ * on the charge or on the committee's opinion also needs at least `fewest`, the minimum size of a committee.
  */
 export const calculateInquiryQuorum = (purpose: Purpose, members: number, fewest: number): number =>
   Math.max(Math.ceil(members / 2), purpose === 'charge' || purpose === 'opinion' ? fewest : 1)
@@ -182,8 +182,8 @@ export const inquiryMeetingStep = defineStepKind({
 })
 
 /**
- * Lists the committee members or investigators who take statements. The list is empty if the governor's own staff take
- * them.
+ * Lists who questions witnesses in a case: the inquiry committee's members, or else the appointed investigators. Empty
+ * if there are neither, in which case the governor's own staff take the statements.
  */
 const listQuestioners = (now: DocketSnapshot): InquiryMember[] =>
   findActiveInquiryCommittee(now)?.members ?? listActiveInvestigators(now)

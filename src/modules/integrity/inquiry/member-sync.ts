@@ -1,5 +1,5 @@
-// Keeps investigators and inquiry members in line with orders, objections and deadlines: records who is removed, and
-// updates who has access to the docket.
+// Updates who serves on a disciplinary investigation or inquiry after an order, an objection or a missed deadline. It
+// records which members are removed, and updates who may open the docket.
 import {type Tx, transact} from '#core'
 import {invalidateAllAbilities} from '#services/accounts'
 import type {JobRunner} from '#services/jobs'
@@ -143,9 +143,9 @@ function listMembersWithAccess(at: DocketStepContext): InquiryMember[] {
 }
 
 /**
- * Records pending removals and updates the docket's investigator assignments to match the current members. Call it
- * after any change in who is a member or is suspended. Assignments that did not come from an order are unchanged.
- * `formerly` lists the members named before a correction.
+ * Keeps the docket's investigator assignments in line with its inquiry committee, after first removing members who have
+ * become ineligible. Call it whenever a member is added, removed or suspended. Investigators who were not appointed by
+ * an order are left alone. After correcting an order, pass the members that it used to name as `formerly`.
  */
 export async function syncInquiryMembers(
   tx: Tx,

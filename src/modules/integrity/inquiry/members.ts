@@ -94,7 +94,7 @@ export function listInquiryMembers(of: DocketScope, today: Day): InquiryMember[]
   return named.filter(({key}) => !out.includes(key))
 }
 
-/** Members who may not work until the objection to them is decided. */
+/** Lists the inquiry committee's members against whom an objection is pending. They may not act until it is decided. */
 export function listSuspendedMembers(of: DocketScope, today: Day): InquiryMember[] {
   const open = listMemberObjections(of, today).filter(({state}) => state === 'open')
   return listInquiryMembers(of, today).filter(({key}) => open.some(({step}) => step.details.memberKey === key))

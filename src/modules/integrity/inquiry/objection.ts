@@ -113,8 +113,9 @@ export const memberObjectionStep = defineStepKind({
 })
 
 function openObjections(now: DocketSnapshot): MemberObjection[] {
-  // Ignore the steps that removed a member because an objection was not decided in time. `now.today` may be a past date
-  // on which the objection was still open, so expiry is calculated from the deadline instead.
+  // A committee member is removed if an objection to them is not decided in time. Ignore those removals here, because
+  // `now.today` may be a past date on which the objection was still open. The objection's deadline shows whether it had
+  // expired by then.
   const steps = now.steps.filter((step) => step.kind !== 'member-out' || step.details.why !== 'undecided')
   const members = findActiveInquiryCommittee({...now, steps, who: null})?.members ?? []
   return listMemberObjections({...now, who: null}, now.today).filter(

@@ -8,9 +8,9 @@ import {interestSubject} from './interest.ts'
 import type {InterestTable} from './tables.ts'
 
 /**
- * Whether this private interest may be covered by the declaration that an official makes on taking up an
- * NACC-designated position, or that declaration is still due. If so, the interest must be retained together with the
- * record of that appointment.
+ * Whether a private interest must be retained with the record of the official's appointment to a position designated by
+ * the anti-corruption commission (NACC). Such an appointment requires a declaration, which may cover the interest. True
+ * if that declaration is still due, or was made on or after the day the interest was declared.
  */
 async function isAffirmed(db: Reader, {officialId, declaredOn}: InterestTable): Promise<boolean> {
   const changes = await db
@@ -37,8 +37,8 @@ const describesInterest = (logged: LoggedInterest, interest: LoggedInterest): bo
   )
 
 /**
- * Returns the IDs of the events about an interest, tracing it back through its corrections. `events` must be sorted
- * newest first.
+ * Finds the IDs of the audit events about one interest that an official declared, such as a shareholding. Events are
+ * matched by field values, including the values from before each correction. `events` must be sorted newest first.
  */
 function traceInterestEventIds(row: InterestTable, events: readonly LoggedEvent[]): string[] {
   const versions: LoggedInterest[] = [row]

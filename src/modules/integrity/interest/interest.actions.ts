@@ -125,8 +125,9 @@ export async function recordNaccNotice(tx: Tx, id: string, {version, files, ...i
 }
 
 /**
- * Sets whether the NACC notice and declaration duties apply to an official's change of position. 'waiver' records HR's
- * finding that the position is not NACC-designated, and 'revival' reverses that finding.
+ * Taking or leaving certain positions requires a notice and a declaration to the National Anti-Corruption Commission
+ * (NACC). 'waiver' exempts this change of position, because HR found that the position is not one of those. 'revival'
+ * cancels the exemption.
  */
 export async function setNaccDeclarationExemption(
   tx: Tx,

@@ -44,8 +44,8 @@ export const awaitsDeclaration = ({state, postTaken, declaredOn}: PostChangeTabl
   state === 'standing' && postTaken !== null && declaredOn === null
 
 /**
- * Lists the shares and concessions that the official declared on taking up the position and must give up. Interests
- * declared later do not belong to this position change.
+ * Lists the company shares and concessions that an official must give up because of a new position. Only those declared
+ * on taking up the position count, not those declared later.
  */
 export const listInterestsToGiveUp = (change: PostChangeTable, interests: readonly InterestTable[]): InterestTable[] =>
   interests.filter(

@@ -1,5 +1,6 @@
-// Records who takes up or leaves an NACC-designated position as soon as the order is issued, because the time limit of
-// มาตรา 107 runs from the date of the order.
+// Records who takes up or leaves a position designated by the National Anti-Corruption Commission (NACC). This happens
+// as soon as the personnel order is issued, because the time limit in section 107 (มาตรา 107) runs from the order's
+// date.
 
 import {hasChangedFields, inBatches, type RecordedEvent, type Tx} from '#core'
 import {

@@ -7,7 +7,7 @@ declare module '#core' {
   }
 }
 
-/** The columns that both tables share. `unitId` is the ID of the province. */
+/** The columns shared by the `interest` and `postChange` tables. `unitId` is the ID of the province. */
 type CommonColumns = {
   id: string
   unitId: string
@@ -22,7 +22,7 @@ export type InterestTable = CommonColumns & {
   heldBy: 'self' | 'spouse'
   /** The name of the business or person in which the official has the interest. */
   party: string
-  /** The agency with which the party has dealings. */
+  /** The government agency that does business with the company or person named in `party`. */
   agencyId: string | null
   words: string | null
   declaredOn: Day
@@ -31,7 +31,10 @@ export type InterestTable = CommonColumns & {
   withdrawnOn: Day | null
 }
 
-/** Records that, under one order, an official took up an NACC-designated position, left one, or both. */
+/**
+ * Records that an order moved an official into, out of or between positions designated by the National Anti-Corruption
+ * Commission (NACC).
+ */
 export type PostChangeTable = CommonColumns & {
   orderId: string
   name: string
@@ -40,8 +43,9 @@ export type PostChangeTable = CommonColumns & {
   orderedOn: Day
   effectiveOn: Day
   /**
-   * `standing` means in force. `waived` means that HR found the position not to be designated. `void` means that the
-   * order was cancelled or corrected.
+   * The status of this position change. `standing` means that it is valid. `waived` means that HR found that the
+   * position is not one designated by the anti-corruption commission (NACC). `void` means that the personnel order
+   * behind it was cancelled or corrected.
    */
   state: 'standing' | 'waived' | 'void'
   /** The date on which the official affirmed that the recorded interests are complete. */

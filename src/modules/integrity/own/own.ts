@@ -36,8 +36,8 @@ export const hasAccusedBeenServed = (whose: ProceedingsView): boolean =>
   whose.steps.some((step) => isServiceOnAccused(step, whose))
 
 /**
- * A step that the accused may see. With `paper` the accused can read its document; with `outcome` only the result,
- * because the document weighs other people's statements.
+ * A step of a disciplinary case that the accused may see. If `shows` is 'paper', the accused can read the step's
+ * document. If it is 'outcome', they see only the result, because the document discusses other people's statements.
  */
 export type AccusedVisibleStep = {step: DocketStep; shows: 'paper' | 'outcome'}
 

@@ -44,8 +44,8 @@ export function findPenaltyInForce(whose: ProceedingsView): DocketStep<'penalty-
 export const suspensionEndingKinds = ['brought-back', 'discharged', 'penalty-ordered', 'grounds-decided'] as const
 
 /**
- * Returns true if a step of one of the `suspensionEndingKinds` actually ends a suspension. A decision on grounds does
- * so only if it finds no grounds.
+ * Whether a step whose type is in `suspensionEndingKinds` really ends the accused's suspension. All of them do, except
+ * that 'grounds-decided' does so only if it finds no grounds for the accusation.
  */
 export const endsSuspension = (step: DocketStep): boolean => step.kind !== 'grounds-decided' || !!step.details.effect
 
@@ -60,7 +60,10 @@ export function findSuspensionInForce(whose: ProceedingsView): DocketStep<'suspe
 const findsNoGrounds = ({kind, details}: DocketStep) =>
   (kind === 'grounds-decided' && details.grounds === 'none') || (kind === 'review-answered' && !details.stands)
 
-/** The first decision of the present proceedings: no grounds, a discharge or a penalty. */
+/**
+ * Finds the step that first decided the case: a finding of no grounds, a discharge or a penalty. If the proceedings
+ * were restarted, only steps after the latest restart count.
+ */
 export function findCaseDecision(whose: ProceedingsView): DocketStep | undefined {
   const steps = listApplicableSteps(whose)
   const begun = steps.findLastIndex(

@@ -26,8 +26,8 @@ const orderTextsByGround = {
 type Ground = keyof typeof orderTextsByGround
 
 /**
- * Lists the grounds on which the accused can be discharged. A sub-commission's resolution is binding, as is a finding
- * of guilt by ป.ป.ช. or ป.ป.ท.
+ * Lists the grounds on which the case against an accused can end without a penalty. They must not contradict the civil
+ * service sub-commission's resolution, or a finding of guilt by an anti-corruption commission (ป.ป.ช. or ป.ป.ท.).
  */
 function listDischargeGrounds(now: DocketSnapshot): Ground[] {
   const resolved = findLastStep(now, 'resolved')?.details

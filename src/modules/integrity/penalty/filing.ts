@@ -115,7 +115,10 @@ export async function salaryMismatchWarnings(at: DocketStepContext, draft: StepD
   return filed && values.salary !== values.was ? [{key: 'penalty.problem.otherSalary', values}] : []
 }
 
-/** Adds `returns` to an order's effect, which decides whether the document says that the accused returns to work. */
+/**
+ * Returns `effect` (an order's changes to the personnel file) with the `returns` flag added. If the flag is true, the
+ * printed order says that the accused returns to work.
+ */
 export async function addReturnToWorkFlag(
   at: DocketStepContext,
   effect: PersonnelFileEffect,
@@ -156,7 +159,10 @@ export async function buildReinstatementQuestions(at: DocketStepContext) {
 
 type ReinstatementInput = {effectiveOn?: Day | null; positionNumber?: string | null}
 
-/** Builds the effect of an order that only ends a suspension, a dismissal or a salary reduction. */
+/**
+ * Works out the changes to the personnel file for an order that ends a suspension, dismissal or salary reduction and
+ * imposes nothing new.
+ */
 export function buildSanctionEndEffect(
   at: DocketStepContext,
   {effectiveOn = null, positionNumber = null}: ReinstatementInput,
@@ -269,7 +275,10 @@ export const describeSuspensionEnd = ({returns}: PersonnelFileEffect) => ({
   cites: `มาตรา 101 แห่ง${civilServiceAct}`,
 })
 
-/** Enters the end of a suspension in the register. It is the `done` handler of decisions that also end a suspension. */
+/**
+ * Records in the personnel register that an official's suspension has ended. It runs as the `done` handler of case
+ * decisions that also lift a suspension, such as clearing the accused.
+ */
 export async function registerSuspensionEnd(
   tx: Tx,
   at: DocketStepContext,
@@ -296,7 +305,8 @@ export async function revertRegisteredOrder(
   _at: DocketStepContext,
   {details}: {details: {effect?: PersonnelFileEffect; orderId?: string | null}},
 ) {
-  // Earlier releases did not store which register order ended a suspension, so such a step cannot be reverted.
+  // When a step ended a suspension, older Mukda versions did not save the ID of the resulting personnel order. Without
+  // that ID, the step cannot be undone.
   if (details.effect && details.orderId === undefined) throw conflict('docket.problem.stays')
   if (details.orderId) await revertDisciplinaryOrder(tx, details.orderId)
 }

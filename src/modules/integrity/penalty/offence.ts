@@ -37,8 +37,8 @@ const citesSerious = (text: string): boolean =>
   parseCitedSections(text).some((each) => each.split(' ')[0] === seriousSection)
 
 /**
- * Loads the sections in the office's setting that apply to serious or to minor offences. The result is empty if the
- * office has listed no sections.
+ * Loads the sections of law that may be cited for a serious offence, or for a minor one if `serious` is false. They
+ * come from the setting `integrity.offenceSections`. The result is empty if the office has listed none.
  */
 export async function loadOffenceSections(
   {db, today}: Pick<DocketStepContext, 'db' | 'today'>,

@@ -73,7 +73,8 @@ export async function buildPenaltyDocument(
   const cancels = old
     ? `ยกเลิกคำสั่งลงโทษ${say.penaltyName(old.details.penalty)} ${formatDocketDocumentCitation(old)} และ`
     : ''
-  // The date of a return to work does not change the start of a reprimand or a salary deduction (DP-26).
+  // Choose when the penalty starts. A reprimand (ภาคทัณฑ์) and a salary deduction (ตัดเงินเดือน) ignore `effect.from`,
+  // because the date on which the official returns to work does not change their start (DP-26).
   const from = penalty === 'ภาคทัณฑ์' ? (since ?? null) : penalty === 'ตัดเงินเดือน' ? 'month' : (effect?.from ?? null)
   const terms = say.formatPenaltyTerms(details)
   const particulars = [

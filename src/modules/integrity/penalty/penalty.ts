@@ -112,8 +112,8 @@ function validateReducedRate(at: DocketStepContext, details: DocketStepDetails['
 }
 
 /**
- * Loads the salary from which a penalty is calculated. A lowered penalty uses the salary on the date of the original
- * order (`since`).
+ * Loads the salary from which a disciplinary pay cut is calculated. If this penalty replaces a heavier one, the salary
+ * on the date of the original order (`since`) is used.
  */
 async function loadBaseSalary(at: DocketStepContext, since: Day | undefined): Promise<number | null> {
   const earlier = since && findPenaltyInForce(at)?.details.salary

@@ -72,7 +72,8 @@ export const payerNotifiedStep = defineStepKind({
   area: 'penalty',
   about: 'accused',
   by: 'edit',
-  // The step is optional for a closed docket, so that dockets closed before this step existed are not reopened.
+  // If the proceedings are already final, notifying the paying office is optional. Requiring it would reopen the
+  // dockets that were closed before Mukda had this step.
   when: (now) =>
     findOrderAwaitingPayerNotice(now) !== undefined && (deriveProceedingsState(now) === 'final' ? 'possible' : 'next'),
   earliest: (now) => findOrderAwaitingPayerNotice(now)?.onDay,

@@ -1,4 +1,5 @@
-// Every decision is reported to the ministry's อ.ก.พ. or to ก.พ., who may change it (s.103).
+// The docket steps for reporting a disciplinary decision to a higher authority. Every decision goes to the ministry's
+// civil service sub-commission (อ.ก.พ.) or to the Civil Service Commission (ก.พ.), which may change it (s.103).
 
 import {penalties} from '#modules/committee'
 import {civilServiceAct} from '../acts.ts'
@@ -99,8 +100,8 @@ export const decisionReportedStep = defineStepKind({
 const isAnswered = (now: DocketSnapshot) => isLaterStep(findLastStep(now, 'superior-answered'), findDecisionReport(now))
 
 /**
- * Lists the answers that the higher authority can give to a report. It cannot impose a penalty on someone who was never
- * charged without new proceedings.
+ * Lists the possible answers of the higher authority to whom a disciplinary decision was reported. If the accused was
+ * never charged, it cannot impose a penalty directly. It can then only let the decision stand or order new proceedings.
  */
 function listPossibleAnswers(now: DocketSnapshot) {
   if (findPenaltyInForce(now)) return ['stands', 'penalty', 'cancel', 'anew'] as const
@@ -170,8 +171,8 @@ export const caseClosedStep = defineStepKind({
     return {}
   },
   async done(tx, at, step) {
-    // Raise an alert only if a ruling has not been carried out. Otherwise, closing merely files a decision that was
-    // signed and reported.
+    // Raise an alert if the case is closed although a higher body's ruling has not been carried out. A normal closing
+    // needs no alert, because the decision was already signed and reported.
     if (findStepRequiredByRuling({...at, steps: at.steps.filter(({id}) => id !== step.id)}))
       await alertCaseEndedWithoutSignature(tx, at, step)
   },

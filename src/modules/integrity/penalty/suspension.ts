@@ -31,8 +31,9 @@ const toDisciplinaryOrder = ({
 }) => ({kind: removed ? 'remove-pending' : 'suspend', effect}) as const
 
 /**
- * Builds the form question for the cause of a suspension. The value `criminal` covers both criminal grounds; it is
- * accepted from API clients and stored forms, but not offered for a new order.
+ * Builds the form field for the cause of a suspension. New orders distinguish two criminal causes, `prosecuted` and
+ * `suspected`. The combined value `criminal` is not offered for them, but is still accepted from API clients and stored
+ * forms.
  */
 function buildCauseQuestion(at: DocketStepContext): ask.StepQuestion<string> {
   const offered = [...(isSeriousOffence(at) ? ['serious'] : []), 'prosecuted', 'suspected']
@@ -130,8 +131,8 @@ const suspensionClause = (at: DocketStepContext) =>
     : ' {ผู้ถูกสั่ง} {ข้อสั่งการเดิม}'
 
 /**
- * Returns the phrase that introduces the reason for a reinstatement. An order submitted by an earlier release keeps its
- * shorter phrase.
+ * Returns the Thai phrase that introduces the reason in a reinstatement order. Earlier Mukda releases used a shorter
+ * phrase, which is kept for orders already submitted with it.
  */
 const reasonLeadIn = ({proposedText}: DocketStepContext) =>
   proposedText?.includes(' นั้น บัดนี้"') ? 'บัดนี้' : 'บัดนี้ปรากฏข้อเท็จจริงดังต่อไปนี้'

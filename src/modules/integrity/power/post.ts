@@ -72,8 +72,8 @@ export function parseAccusedPositionInput(
 }
 
 /**
- * Updates the accused's row to the latest stated position, because documents use the current position. The step stores
- * the previous position.
+ * Copies the accused's position from the latest docket step that states it to the accused's own row, which documents
+ * read. The previous position stays stored in the step.
  */
 export async function syncAccusedPost(tx: Tx, at: DocketStepContext, before?: AccusedPosition): Promise<void> {
   const {docket, who} = at

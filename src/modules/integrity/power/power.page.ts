@@ -37,8 +37,8 @@ function buildAuthorityRow(opened: AuthorisedDossier, who: AccusedTable, t: Tran
 }
 
 /**
- * Builds the row that shows who appoints a joint inquiry. It considers only the accused whose proceedings are still
- * open, here or elsewhere.
+ * Builds the row that shows which authority appoints a joint inquiry into several accused. It considers only the
+ * accused whose cases are still open, including cases passed to another authority.
  */
 function jointFacts(opened: AuthorisedDossier, t: Translate) {
   const accused = opened.accused.filter((who) => {

@@ -26,10 +26,13 @@ type AuthorityHolder =
   | 'outside-act'
 
 export type DisciplinaryAuthority = {
-  /** The holder of the authority. Null until the officer has entered the field named by `missing`. */
+  /**
+   * Who has disciplinary authority over the accused. Null if a required detail has not been entered yet, in which case
+   * `missing` names that field.
+   */
   holder: AuthorityHolder | null
   missing: 'personnelType' | 'positionLevel' | 'administration' | null
-  /** The paragraph of s.57. */
+  /** The paragraph of section 57 of the Civil Service Act that gives this authority, such as '(2)'. */
   clause: string | null
   subcommittee: Subcommittee | null
 }
@@ -71,8 +74,9 @@ const buildUnknownAuthority = (missing: DisciplinaryAuthority['missing']): Disci
 })
 
 /**
- * Determines the disciplinary authority over an accused from their position. `administration` is the value in the
- * position register, or `elsewhere` for another province's administration.
+ * Determines who may discipline an accused official, based on the official's position. `administration` comes from the
+ * position register, for example 'central' or 'provincial'. It is 'elsewhere' if the position belongs to another
+ * province.
  */
 export function findDisciplinaryAuthority({
   personnelType,
@@ -102,11 +106,12 @@ export type JointInquiryAuthority = {
    */
   across: 'one' | 'department' | 'departments' | 'ministries' | null
   /**
-   * Who appoints the joint inquiry. `together` means the authorities of all the accused jointly, and `regulation` that
-   * the Act leaves the question to the กฎ ก.พ. Null if unknown.
+   * Who appoints the committee for a joint inquiry into several accused, or null if unknown. `together` means that
+   * their disciplinary authorities appoint it jointly. `regulation` means that the Act leaves this to a Civil Service
+   * Commission regulation (กฎ ก.พ.).
    */
   appointer: AuthorityHolder | 'together' | 'prime-minister' | 'regulation' | null
-  /** The paragraph of s.94. */
+  /** The paragraph of section 94 of the Civil Service Act that says who appoints the inquiry committee. */
   clause: string | null
 }
 
@@ -153,8 +158,10 @@ export function findJointInquiryAuthority({
 }
 
 /**
- * Determines whether a decision is reported to ก.พ. or to the ministry's อ.ก.พ. `resolvedBy` is the อ.ก.พ. whose
- * resolution the decision followed, if any. Returns null if the ministry of one of several accused is unknown.
+ * Determines which body a disciplinary decision is reported to. Normally it is the ministry's civil service
+ * subcommittee (อ.ก.พ.). It is the Civil Service Commission (ก.พ.) if that subcommittee itself decided the case
+ * (`resolvedBy`), or if the accused belong to different ministries. Returns null if the ministry of one of several
+ * accused is unknown.
  */
 export function findReportingAuthority(
   {accused}: {accused: readonly AccusedAffiliation[]},

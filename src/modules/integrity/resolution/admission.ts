@@ -17,8 +17,9 @@ import {listAccountOwnerChanges} from './item-file.store.ts'
 import {getSubcommitteeAnswer} from './resolution.ts'
 
 /**
- * Finds which of the accounts may have changed owner since the case was first sent to the sub-commission, and are not
- * yet confirmed. Sending the case again does not confirm them.
+ * Finds the user accounts that may have changed hands since the case was first sent to the civil service
+ * sub-commission. Accounts whose owner has since been confirmed are left out. Sending the case again does not count as
+ * confirmation.
  */
 export async function findUnconfirmedAccounts(db: Reader, dossier: Dossier, accountIds: string[]) {
   const [sent] = filterStepsByKind(dossier, 'sent-to-committee')
@@ -28,7 +29,10 @@ export async function findUnconfirmedAccounts(db: Reader, dossier: Dossier, acco
     : []
 }
 
-/** Lists the unconfirmed accounts of the members and secretaries who have yet to decide a matter. */
+/**
+ * Lists the committee members and secretaries whose accounts may have changed owner since a case was sent to the
+ * committee, and have not been confirmed since. The list is empty once the committee has answered.
+ */
 export async function listMembersAwaitingConfirmation(
   of: {db: Reader; today: Day},
   dossier: Dossier,
@@ -40,7 +44,8 @@ export async function listMembersAwaitingConfirmation(
 }
 
 /**
- * Returns the unconfirmed account change that the URL refers to.
+ * Finds the committee member's account that the user is about to confirm, identified by the URL. An account needs
+ * confirming if it may have changed owner since the case was sent to the committee.
  * @throws Refusal not-found if there is none.
  */
 async function requireUnconfirmedAccount(at: PeopleFormContext) {

@@ -1,5 +1,5 @@
-// An exclusion from a docket also denies access to the docket's proposed agenda items, agenda items and resolutions. It
-// applies immediately, regardless of what the meeting recorded.
+// A person who is excluded from a docket also cannot see the committee's proposals, agenda items and resolutions about
+// it. This applies immediately, even if the meeting has not recorded a recusal for that person.
 import {type ActorAccessListLoader, type ActorLinks, type DefineAbilities, hasRole} from '#core'
 import {listExcludedAgendaItems} from './resolution.store.ts'
 

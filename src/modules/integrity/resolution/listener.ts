@@ -10,8 +10,8 @@ import {syncResolutions} from './resolution-sync.ts'
 const ignoredEventPattern = /\.(viewed|exported|downloaded|received|noted)$|^identity\.account\.(?!renamed|tied)/
 
 /**
- * Listens for the events that may affect a docket's matter before the sub-commission, and synchronises the affected
- * dockets.
+ * Keeps disciplinary dockets in sync with the sub-commission that considers them. When a related record changes, such
+ * as an agenda item or a resolution, it synchronises the affected dockets.
  */
 export const committeeMatterListener = (deps: Deps): Listener => ({
   hears: [

@@ -1,5 +1,6 @@
-// Synchronises a docket with its matters before the provincial sub-commission (อ.ก.พ.), in the transaction that changes
-// either side.
+// Keeps a disciplinary docket in sync with its agenda items at the provincial civil service subcommittee (อ.ก.พ.). For
+// example, the subcommittee's decision is recorded on the docket. This runs in the same transaction as the change to
+// the docket or agenda item.
 
 import type {Deps, Tx} from '#core'
 import {
@@ -65,8 +66,9 @@ async function withdrawObsoleteMatter(tx: Tx, sent: DocketStep, matter: MatterPr
 }
 
 /**
- * Records the sub-commission's answer in the docket. If the resolution is corrected before the penalty order, the
- * officer must record guilt and penalty again; after the order, the correction is only noted.
+ * Copies the civil service sub-commission's resolution on a disciplinary case into the docket. If the resolution is
+ * corrected before the penalty is ordered, the officer must record guilt and penalty again. A correction after the
+ * penalty order is only noted.
  */
 async function recordCommitteeAnswer(
   tx: Tx,
@@ -78,8 +80,8 @@ async function recordCommitteeAnswer(
   const answer = getSubcommitteeAnswer(matter)
   const known = findCommitteeAnswerStep(whose, sent)
   if (!answer) return
-  // Check whether the docket already has this answer. For a defeated motion, earlier releases stored only the motion's
-  // own text, so a match with that text also counts as unchanged.
+  // Stop if the committee's decision is already recorded in the docket. For a defeated motion, earlier releases
+  // recorded only the text of the motion, so that text also counts as a match.
   const item = matter.items.at(-1)
   const isSameText = known?.words === answer.words || (!item?.instead && known?.words === item?.text)
   if (known?.details.outcome === answer.outcome && known.letter === answer.letter && isSameText) return
@@ -149,8 +151,8 @@ async function excludeInvolvedMembers(tx: Tx, id: string, matter: MatterProposed
 }
 
 /**
- * Lifts the exclusions caused by a recusal that has since been revoked. An exclusion is matched to its recusal by
- * timestamp.
+ * A member who is recused at a meeting also loses access to the disciplinary case. This restores the access if the
+ * recusal was later revoked. The access restriction is matched to its recusal by timestamp.
  */
 async function liftRevokedRecusals(
   tx: Tx,
@@ -165,8 +167,9 @@ async function liftRevokedRecusals(
 }
 
 /**
- * Bars members who were recused at the meeting from the docket too, so that another role cannot give them access. A
- * member is skipped if the case manager has already lifted their bar.
+ * When a committee member is recused from a case at a meeting, also bars them from the case's docket. They could
+ * otherwise still read it through another role. A member whose bar the case manager has already lifted is not barred
+ * again.
  */
 async function excludeRecusedMembers(tx: Tx, id: string, matter: MatterProposedForAgenda): Promise<void> {
   const dossier = await lockDocket(tx, id)

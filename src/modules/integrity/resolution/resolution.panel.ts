@@ -1,5 +1,6 @@
-// Two panels: on a docket, the status of its matters before the provincial sub-commission (อ.ก.พ.); on an agenda item,
-// the link to the accused's case bundle.
+// Two panels that connect disciplinary cases with the provincial civil service sub-commission (อ.ก.พ.). On a case's
+// page, one shows the progress of what was referred to the sub-commission. On an agenda item's page, the other links to
+// the accused's case documents.
 
 import {can, type Reader} from '#core'
 import {

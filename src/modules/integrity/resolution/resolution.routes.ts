@@ -64,7 +64,7 @@ export function caseResolutionRoutes(router: Routes, deps: Deps): void {
 }
 
 /**
- * Returns the committee matter that a step of this docket created.
+ * Returns the proposal for the committee's agenda that the docket step `stepId` created.
  * @throws Refusal not-found if there is none.
  */
 async function requireMatterOfStep(db: Reader, {steps}: Dossier, stepId: string | undefined) {
@@ -86,8 +86,8 @@ async function requireUnattendedOffer(now: {db: Reader; today: Day}, dossier: Do
 }
 
 /**
- * Loads the case bundle of one accused for a user who decides on its agenda item. The access applies to that meeting
- * only.
+ * Loads the case documents about one accused person, for a user who will decide the case at a committee meeting. The
+ * user has this access for that meeting only.
  * @throws Refusal not-found for anyone else.
  */
 async function loadCaseBundle(ctx: Ctx, deps: Deps) {

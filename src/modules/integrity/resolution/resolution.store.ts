@@ -31,8 +31,8 @@ export const listExcludedAgendaItems = (db: Reader, {accountId, officialId, toke
   token ? offersWithItems(db).execute() : barredOffers(db, {accountId, officialId})
 
 /**
- * Returns the IDs of the dockets with a committee matter that these events affect. A change of seats, roles, accounts
- * or families affects all such dockets.
+ * Returns the IDs of the dockets that were referred to a committee and are affected by these events. A change to
+ * committee seats, roles, accounts or family records affects every referred docket.
  */
 export async function findAffectedDocketIds(db: Reader, events: readonly RecordedEvent[]): Promise<string[]> {
   const of = (subject: string) => ['', ...events.flatMap((event) => (event.subject === subject ? event.subjectId : []))]

@@ -14,7 +14,10 @@ export const caseBundlePath = (itemId: string): string => `/integrity/items/${it
 export const needsProvincialAgendaItem = ({details}: Pick<DocketStep<'sent-to-committee'>, 'details'>): boolean =>
   details.to === 'province' && !details.decidedOutside
 
-/** Finds the sub-commission's latest answer to the referral made in the step `sent`. */
+/**
+ * `sent` is the step that referred a disciplinary case to the civil service sub-commission. This finds the latest step
+ * that records the sub-commission's answer to that referral.
+ */
 export const findCommitteeAnswerStep = (
   whose: ProceedingsView,
   sent: DocketStep,
@@ -24,8 +27,8 @@ export const findCommitteeAnswerStep = (
   )
 
 /**
- * Finds the provincial sub-commission's answer to the latest referral if the motion was carried, which lets the case
- * proceed.
+ * Finds the provincial sub-commission's resolution on the latest referral of this disciplinary case. Returns it only if
+ * the motion passed, which lets the case proceed.
  */
 export function findPassedSubcommissionResolution(
   whose: ProceedingsView,
@@ -39,8 +42,9 @@ export type SubcommitteeAnswer = Pick<DocketStepDetails['committee-answered'], '
   Pick<DocketStep, 'letter' | 'words'> & {onDay: string | null}
 
 /**
- * Returns the outcome of a matter in the sub-commission, or null while it is pending. A withdrawn matter stays
- * withdrawn, even if it is carried over to a later agenda.
+ * Returns how the sub-commission dealt with a disciplinary case proposed for its agenda, or null while that is pending.
+ * If any agenda item for the proposal was withdrawn, the outcome is 'withdrawn', even if the item was carried over to a
+ * later meeting.
  */
 export function getSubcommitteeAnswer({offer, items}: MatterProposedForAgenda): SubcommitteeAnswer | null {
   const none = {resolutionId: null, letter: null, words: null, onDay: null}
@@ -75,7 +79,10 @@ const caseBundleKinds: readonly DocketStep['kind'][] = [
   'sent-to-committee',
 ]
 
-/** The steps that the committee reads about one accused. */
+/**
+ * Lists the docket steps, such as the charge and the evidence, that go into the committee's case bundle about one
+ * accused. Amendments to those steps are included.
+ */
 export function listCaseBundleSteps(whose: ProceedingsView): DocketStep[] {
   const ids = listStepsIncludingEarlierProceedings(whose, ...caseBundleKinds).map(({id}) => id)
   return whose.steps.filter((step) => ids.includes(step.kind === 'amended' ? step.details.paperStepId : step.id))

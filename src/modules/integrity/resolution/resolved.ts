@@ -79,8 +79,8 @@ export const resolutionRecordedStep = defineStepKind({
 })
 
 /**
- * The step that Mukda records automatically when the provincial sub-commission concludes a matter, and again when its
- * resolution is corrected.
+ * The docket step that records the provincial sub-commission's decision on a disciplinary case. Mukda adds it
+ * automatically when the decision is made, and again if the resolution is corrected.
  */
 export const committeeAnsweredStep = defineStepKind({
   kind: 'committee-answered',
@@ -94,8 +94,9 @@ export const committeeAnsweredStep = defineStepKind({
 })
 
 /**
- * Lists the penalties that the resolution's text allows, with null for no penalty. All are allowed if the text names
- * none, or if another อ.ก.พ. sent its resolution by letter.
+ * Lists the penalties that the resolution of the civil service sub-commission (อ.ก.พ.) allows. A null entry means 'no
+ * penalty'. Every penalty is allowed if the resolution's text names none, or if the resolution came by letter from
+ * another sub-commission.
  */
 function listResolvedPenalties(whose: ProceedingsView): (Penalty | null)[] {
   const named = parsePenalties(findPassedSubcommissionResolution(whose)?.words ?? '')
@@ -131,9 +132,9 @@ export function parseHighestCutRate(text: string): {cutPercent: number; cutMonth
 }
 
 /**
- * Validates that a salary penalty's percentage and duration do not exceed the highest figures in the resolution's text.
- * Lower values are accepted, because the highest figure may come from a quoted proposal that the sub-commission
- * reduced.
+ * Checks that a salary cut's percentage and duration do not exceed those in the sub-commission's resolution. The limits
+ * are the highest figures found in the resolution's text. Lower values are accepted, because the text may quote a
+ * harsher proposal that the sub-commission then reduced.
  */
 export function validateRateAgainstResolution(
   whose: ProceedingsView,

@@ -89,7 +89,9 @@ export const sentToCommitteeStep = defineStepKind({
   signed: true,
   when(now) {
     if (now.docket.kind !== 'complaint' || !awaitsGovernorDecision(now) || isClearedWithoutCharge(now)) return false
-    // The governor may consider the offence serious even if the inquiry committee does not.
+    // This step is expected next if the case needs the sub-commission's resolution. Otherwise it stays optional after
+    // an inquiry into a serious offence, because the governor may consider the offence serious even if the inquiry
+    // committee does not.
     return needsSubcommissionResolution(now)
       ? 'next'
       : markStepAsOptionalIf(findLastStep(now, 'inquiry-ordered')?.details.serious)

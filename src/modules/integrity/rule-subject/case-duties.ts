@@ -18,14 +18,15 @@ import {buildAppealFacts, buildPenaltyFacts, getStepDate, listStepsAfter} from '
 
 export type CaseObligation = {
   /**
-   * Returns the docket steps that gave rise to this legal obligation in the current proceedings, such as each objection
-   * that must be decided. The rule checks each step as a separate occurrence. An occurrence ends once a later change
-   * removes its step from this result.
+   * Returns the steps of the current proceedings that trigger this legal obligation. For example, each objection
+   * triggers the obligation to decide it, and is checked separately. The obligation ends once this function no longer
+   * returns its step.
    */
   startedBy(whose: ProceedingsView): DocketStep | DocketStep[] | undefined
   /**
-   * Returns the values that the compliance rule should use for one occurrence of the obligation, overriding the values
-   * for the whole case. `start` is the step that gave rise to the obligation, or undefined if none has.
+   * Returns the values that the compliance rule should check for one occurrence of this obligation. They override the
+   * values for the case as a whole. `start` is the docket step that triggered the obligation, or undefined if it has
+   * not arisen yet.
    */
   facts?(whose: ProceedingsView, start: DocketStep | undefined, today: Day): Facts
 }
@@ -37,7 +38,8 @@ export type CaseObligations = {
 
 /**
  * The types of docket step that can end a legal obligation, such as the accused's death or a restart of the
- * proceedings. This set must include every type that can remove a step from the result of a `startedBy` function.
+ * proceedings. Each obligation's `startedBy` function returns the step that started it. List here every step type after
+ * which such a function may stop returning that step.
  */
 export const obligationEndingStepKinds: ReadonlySet<DocketStepName> = new Set<DocketStepName>([
   'accused-died',
@@ -71,8 +73,9 @@ function inquiryReport(whose: ProceedingsView) {
 }
 
 /**
- * Returns the step from which a minor case's time limit runs: the decision on grounds or, once an inquiry committee's
- * chair has received the appointment order, that receipt.
+ * Returns the step that starts the time limit in a minor disciplinary case. At first, this is the decision that there
+ * are grounds to proceed. Once an inquiry committee's chair has received the appointment order, the time runs from that
+ * receipt instead.
  */
 function minorCaseStart(whose: ProceedingsView) {
   const inquiry = ownInquiry(whose)
@@ -90,8 +93,9 @@ function suspensionToEnd(whose: ProceedingsView) {
 }
 
 /**
- * Returns the step that records the accused leaving the service. Returns undefined after a finding of ป.ป.ช. or ป.ป.ท.,
- * to which the time limits after leaving do not apply.
+ * Returns the docket step that records that the accused left government service, which starts certain time limits.
+ * Those limits do not apply after a finding by an anti-corruption commission (ป.ป.ช. or ป.ป.ท.), so the result is then
+ * undefined.
  */
 const departure = (whose: ProceedingsView) =>
   findAntiCorruptionFinding(whose) ? undefined : listStepsIncludingEarlierProceedings(whose, 'accused-left').at(-1)
@@ -103,8 +107,8 @@ function departureBeforeInquiry(whose: ProceedingsView) {
 }
 
 /**
- * Returns the accused's departure from the service if it sets a time limit for the penalty. The limit applies only to
- * the first penalty order.
+ * When an accused official leaves the service, a time limit for punishing them may start. Returns that departure if the
+ * limit applies, or else undefined. Only the first penalty order is subject to the limit.
  */
 function departureBeforePenalty(whose: ProceedingsView) {
   const [first, second] = listStepsIncludingEarlierProceedings(whose, 'penalty-ordered', 'penalty-cancelled')

@@ -33,9 +33,9 @@ export function buildDisciplinaryCaseFacts(dossier: Dossier, whose: ProceedingsV
     ({details}) => details.outcome === 'quashed-procedure',
   )
   return {
-    // Whether the case counts as serious is taken from the order that opened the inquiry, so the inquiry's findings do
-    // not change its deadlines. A case against a former official is presumed serious until grounds are decided, because
-    // only serious offences can be punished after leaving.
+    // Use the seriousness stated in the order that opened the inquiry, so that later findings do not change the
+    // deadlines. A former official can be punished only for a serious offence. Such a case therefore counts as serious
+    // until the grounds have been decided.
     serious: order?.details.serious ?? (isSeriousOffence(whose) || (left !== null && !grounds)),
     basis,
     corruption: isCorruptionCase(whose),
@@ -64,8 +64,8 @@ export const findSeriousInquiryOrder = (whose: ProceedingsView): DocketStep | un
 const sumExtensionDays = (steps: DocketStep<'extended'>[]) => steps.reduce((sum, {details}) => sum + details.days, 0)
 
 /**
- * Builds the rule facts about an inquiry. Without a report, the decision counts as the inquiry's end; without a
- * recorded first meeting, the end date is used for that meeting.
+ * Builds the values that compliance rules check about a disciplinary inquiry. If the inquiry has no report, it is taken
+ * to end when the case was decided. If no meeting is recorded, the first meeting is taken to be on that end date.
  */
 function inquiryFacts(
   whose: ProceedingsView,
@@ -77,7 +77,8 @@ function inquiryFacts(
     details.accusedIds.includes(whose.who?.id ?? ''),
   )
   const named = (filterStepsByKind(inquiry, 'inquiry-ordered', 'members-changed').at(-1) ?? draft)?.details
-  // After an order for further inquiry, earlier reports do not count, and the time limit continues to run.
+  // Find the report that ended the inquiry. If further inquiry was ordered, only a report after that order counts.
+  // Until there is one, the inquiry's time limit keeps running.
   const [report] = listStepsAfter(
     whose,
     listStepsAfter(whose, order, 'inquiry-resumed').at(-1) ?? order,
@@ -123,8 +124,9 @@ export function buildObjectionFacts(objection: MemberObjection | undefined) {
 }
 
 /**
- * Builds the rule facts about reporting the decision to a higher authority. If the ministries of the accused are
- * unknown, the addressee chosen for the report is assumed to be correct.
+ * Builds the facts that the compliance rules need to check that a disciplinary decision was reported to the right
+ * authority. Which authority is right depends on the ministries of the accused. If those are unknown, the report's
+ * actual addressee is assumed to be right.
  */
 function reportFacts(dossier: Dossier, whose: ProceedingsView, decision: DocketStep | undefined) {
   const reports = listStepsAfter(whose, decision, 'reported-up')

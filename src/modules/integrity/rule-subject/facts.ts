@@ -1,5 +1,5 @@
-// Derives facts from a docket's steps. The compliance rules and the docket's deadlines are both calculated from these
-// dates.
+// Extracts dates and other values from the steps recorded in a docket. Both the compliance rules and the docket's
+// deadlines are calculated from them.
 import type {Day} from '#thai'
 import {determineProceedingsBasis, findAccusedLeavingDate} from '../branch/basis.ts'
 import type {DocketStepName} from '../docket/details.ts'
@@ -29,7 +29,10 @@ export const listStepsAfter = <K extends DocketStepName>(
 const filterStepsBefore = <S extends DocketStep>(steps: S[], step: DocketStep | undefined): S[] =>
   steps.filter(({place}) => (place ?? 0) < (step?.place ?? 0))
 
-/** The running proceedings against one accused. They are empty after a death or a hand-over of the case. */
+/**
+ * Returns the steps of the ongoing proceedings against one accused. The lists are empty if the accused has died, or if
+ * the case was handed over or merged into another.
+ */
 export function getActiveProceedings({steps, proposed}: Dossier, who: AccusedTable): ProceedingsView {
   const isOver = ['accused-died', 'handed-over', 'joined'].includes(deriveProceedingsState({steps, proposed, who}))
   return isOver ? {steps: [], proposed: [], who} : {steps, proposed, who}
@@ -76,8 +79,8 @@ export function buildComplaintFacts(dossier: Dossier) {
 const firstDay = (steps: DocketStep[]): Day | null => steps.map(({onDay}) => onDay).sort()[0] ?? null
 
 /**
- * Returns the date by which the question of grounds was settled for every accused, or null while it is open for any of
- * them.
+ * For each accused, it must be settled whether there are grounds for disciplinary action. Returns the date on which
+ * this was settled for the last of them, or null while any is undecided.
  */
 function findGroundsSettledDate(dossier: Dossier): Day | null {
   const days = dossier.accused.map((who) =>
@@ -105,7 +108,8 @@ const inBaht = (satang: number | null | undefined) => (typeof satang === 'number
 export function buildPenaltyFacts({docket}: Dossier, whose: ProceedingsView) {
   const order = findPenaltyInForce(whose)
   const left = findAccusedLeavingDate(whose)
-  // A higher body's decision to change the penalty also counts as a resolution.
+  // Collect the decisions on which a penalty order can be based: a committee's resolution, an appeal ruling, or a
+  // higher body's answer that changes the penalty.
   const resolutions = listCurrentSteps(whose, 'resolved', 'superior-answered', 'appeal-decided').filter(
     (step) => step.kind !== 'superior-answered' || step.details.changes,
   )

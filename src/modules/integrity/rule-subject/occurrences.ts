@@ -1,5 +1,5 @@
-// Finds every occurrence of a legal duty in a disciplinary case, so that a later step does not erase the compliance
-// result of an earlier occurrence.
+// The same legal duty can arise several times in one disciplinary case. This module lists each occurrence separately,
+// so that a later one does not overwrite the compliance result of an earlier one.
 import type {Deps} from '#core'
 import type {Facts, Occurrence, RuleParametersAndEvaluator} from '#core/rules'
 import {loadRuleParametersAndEvaluator} from '#modules/compliance'
@@ -28,8 +28,8 @@ export function buildCaseSnapshots(dossier: Dossier, who: AccusedTable): Snapsho
 
 /**
  * Lists each time that a legal obligation arose in a case, with the last snapshot of the case in which it still
- * applied. The first occurrence gets the key ''. The compliance result stored before the obligation arose has that key
- * too, and is thus updated instead of duplicated.
+ * applied. Each occurrence is keyed by the step that started it, except the first, whose key is ''. The compliance
+ * result stored before the obligation arose also has the key '', so it gets updated instead of duplicated.
  */
 export function listObligationOccurrences({startedBy}: CaseObligation, snapshots: readonly Snapshot[]) {
   const latest = new Map<DocketStep, Snapshot>()
@@ -39,15 +39,16 @@ export function listObligationOccurrences({startedBy}: CaseObligation, snapshots
 }
 
 /**
- * Creates a function that lists, by rule, the occurrences of each duty in one accused's case. The function loads each
- * rule at most once.
+ * Creates a function that lists each time a legal duty arose in the case against one accused, keyed by rule ID. The
+ * same duty can arise more than once. The function loads each rule at most once.
  */
 export function createCaseObligationLister(deps: Deps, duties: CaseObligations, today: Day) {
   const laws = new Map<string, Promise<RuleParametersAndEvaluator>>()
 
   /**
-   * Returns true if an ended occurrence should be ignored: it did not apply, it ended before its deadline, or its
-   * deadline passed before the complaint was received.
+   * Whether compliance checks should ignore an obligation in a disciplinary case that ceased on `endedOn`. It is
+   * ignored if the rule did not apply, or if it ceased before its deadline. It is also ignored if its deadline had
+   * passed before the complaint was received.
    */
   async function isDropped(ruleId: string, facts: Facts, endedOn: Day, receivedOn: Day): Promise<boolean> {
     const law = await laws.getOrInsertComputed(ruleId, () => loadRuleParametersAndEvaluator(deps, ruleId))

@@ -13,8 +13,9 @@ import {loadAccusedForRuleCheck, loadDocketsForRuleCheck} from './rule-subject.s
 type ReadFacts = RuleSubject['facts']
 
 /**
- * Returns a docket as it was on a given date. A screening signed later is treated as pending, because the time limit
- * for the investigation runs while the screening awaits signature.
+ * Returns a docket with only the steps taken by the date `on`. If the complaint's screening decision was signed after
+ * that date, it is included as awaiting signature. This is because the investigation's time limit already runs during
+ * that wait.
  */
 function getDossierAsOf(dossier: Dossier, on: Day | null): Dossier {
   if (on === null) return dossier

@@ -71,8 +71,8 @@ const findCorrectionForm = (now: Case, step: DocketStep | undefined): FormToFixB
     : null
 
 /**
- * Returns the form of the first available step in `names`. With `next`, the step must be the one that the case awaits.
- * With `possible`, any step that can be recorded now is accepted.
+ * Returns a link to the form of the first docket step in `names` that is available. If `needed` is 'next', only the
+ * step that the case is waiting for qualifies. If it is 'possible', any step that can be recorded now does.
  */
 function stepForm(
   now: Case,
@@ -100,7 +100,7 @@ function pendingRequest(now: Case, names: readonly DocketStepName[], context: Fo
   return decisionId ? findFormToAdvanceApproval(decisionId, context) : undefined
 }
 
-/** The steps that lead to a decision, in their order. */
+/** The docket steps that lead up to the decision in a disciplinary case, in procedural order. */
 const preparingSteps: DocketStepName[] = [
   'screened',
   'fact-finding-ordered',
@@ -143,7 +143,7 @@ async function nextForm(
   )
 }
 
-/** The deadlines that take their length from a rule's parameter, but that the rule does not check. */
+/** Docket deadlines that no compliance rule checks, although their length is defined as a parameter of a rule. */
 const uncheckedDeadlines: DocketDeadlineName[] = ['screen', 'object', 'answerObjection', 'askReview']
 
 const clocksOfRule = (now: Case, ruleId: string): DocketDeadline[] =>

@@ -49,7 +49,8 @@ export const groundsDecidedStep = defineStepKind({
       return false
     if (state === 'investigating')
       return findLastStep(now, 'fact-finding-reported') && !isInquiryReportPending(now) ? 'next' : 'possible'
-    // The governor may revise the decision on grounds until an inquiry committee is appointed.
+    // The governor decides whether there are grounds for disciplinary action. That decision can be revised until an
+    // inquiry committee is appointed.
     return markStepAsOptionalIf(
       ['minor', 'serious', 'charged', 'heard'].includes(state) && !findLastStep(now, 'inquiry-ordered'),
     )

@@ -18,8 +18,9 @@ export const canMergeDocket = (dossier: Dossier): boolean =>
   dossier.docket.kind === 'complaint' && listAccusedStates(dossier).every((state) => state === 'received')
 
 /**
- * Returns true if the earlier docket has every accused and every exclusion of the later docket. Otherwise a merger
- * would lose an accusation, or expose it to someone involved.
+ * Whether `later` can safely be merged into `earlier`. Everyone accused in `later` must also be accused in `earlier`,
+ * or an accusation would be lost. Everyone barred from `later` must also be barred from `earlier`, or they could read
+ * the complaint.
  */
 const isCoveredBy = (earlier: Dossier, later: Dossier): boolean =>
   later.bars.every((bar) => bar.liftedReason !== null || isBarredFromDocket(earlier, bar)) &&

@@ -103,8 +103,8 @@ export const complaintScreenedStep = defineStepKind({
     if (docket.kind !== 'complaint') return false
     if (listAccusedStates(now).some(isAwaitingScreening))
       return accused.some((who) => findDisciplinaryAuthority(who).holder === null) ? 'possible' : 'next'
-    // A complaint can be screened again before it is referred elsewhere, or after closure if the complainant supplies
-    // what was missing.
+    // A complaint can be screened a second time in two cases. Either it has not yet been referred elsewhere as decided,
+    // or it was closed and the complainant has since supplied the missing details.
     const latest = findLastStep(now, 'screened', 'sent-on', 'added', 'evidence')
     if (docket.state === 'closed-no-accusation') return markStepAsOptionalIf(latest?.kind !== 'screened')
     return markStepAsOptionalIf(

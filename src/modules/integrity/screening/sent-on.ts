@@ -36,7 +36,10 @@ import {
 import {buildStepDocumentBody} from '../step/step-wording.ts'
 import {mustGovernorDecide} from './screened.ts'
 
-/** Lists the accused whose case can be referred. An active committee must finish its work first (DP-24). */
+/**
+ * Lists the accused people whose case can be referred to another authority now. A case under inquiry must wait until
+ * the inquiry committee has reported (DP-24).
+ */
 const listReferableAccused = (now: DocketSnapshot): AccusedTable[] =>
   now.accused.filter((who) => {
     const state = deriveProceedingsState({...now, who})
@@ -58,8 +61,8 @@ const listReferredAccused = ({accused}: DocketSnapshot, {accusedIds}: DocketStep
   accused.filter(({id}) => accusedIds?.includes(id) ?? true)
 
 /**
- * Suggests the addressee and the accused for the next referral letter. Each letter goes to a single disciplinary
- * authority.
+ * Suggests who should receive the next letter that forwards a complaint, and which accused people it should cover. The
+ * accused may fall under different disciplinary authorities, and each authority needs its own letter.
  */
 async function suggestReferralLetter(at: DocketStepContext): Promise<{to: string; accused: AccusedTable[]}> {
   const route = getScreeningDestination(at) ?? 'other-commander'

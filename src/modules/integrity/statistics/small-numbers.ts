@@ -28,8 +28,9 @@ function maskSmallShares<K extends string>(shares: CountBreakdown<K>, minCount: 
 }
 
 /**
- * Hides small counts within two separate groups: the corruption categories and all other categories. Each group's sum
- * can be worked out from published totals, so a single hidden count in a group could be found by subtraction.
+ * Hides small complaint counts, treating the corruption categories and the other categories as separate groups. Readers
+ * can work out each group's sum from the published totals. If only one count in a group were hidden, they could find it
+ * by subtraction.
  */
 function maskCategoryGroups({total, rows}: CountBreakdown, minCount: number): CountBreakdown {
   const groups = Map.groupBy(rows, ({name}) => corruptionCategories.includes(name))
@@ -78,8 +79,8 @@ function maskCorruptionFigures(
 }
 
 /**
- * Masks small counts for people who may not read the dockets, allowing for readers who compare all the tables with each
- * other.
+ * Hides small complaint counts from users who may not read the dockets. It also hides figures from which a small count
+ * could be worked out by comparing tables.
  */
 export function maskSmallComplaintCounts(figures: ComplaintFigures, minCount: number): ComplaintFigures {
   const {category, channel, outcome, penalty, times, corruption} = figures

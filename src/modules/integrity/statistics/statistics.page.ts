@@ -18,7 +18,10 @@ import {
 
 export const complaintReportTypes = ['committee', 'ita'] as const
 
-/** Selects the statistics to show. The `public` edition is for people who may not read the dockets. */
+/**
+ * The URL parameters of the complaint statistics page. `edition: 'public'` selects the version for people who may not
+ * read the dockets.
+ */
 export type StatisticsParams = {year: number; report: (typeof complaintReportTypes)[number]; edition: 'own' | 'public'}
 
 /**

@@ -14,8 +14,8 @@ export function rebuildDossierWithSteps<D extends Dossier>(dossier: D, steps: Do
 }
 
 /**
- * Returns the date of the latest recorded step of the proceedings. It is used to offer steps whose deadline has passed
- * since then, because staff may have done such a step on time and not yet entered it.
+ * Returns the date of a docket's latest procedural step. A step whose deadline passed after this date can still be
+ * recorded, because staff may have done it on time without entering it yet.
  */
 export function getLatestStepDate({steps, today}: Pick<DocketSnapshot, 'steps' | 'today'>): Day {
   const days = steps.flatMap(({kind, onDay}) => (findDocketStepKind(kind)?.aside || onDay > today ? [] : onDay))

@@ -46,8 +46,9 @@ export async function listOrderNumberConfirmations(
   kind: StepKind | null | undefined,
   typed: {letter: unknown; onDay: unknown},
 ): Promise<Message[]> {
-  // Check only the numbers of orders. A step kind without a `letter` (document number) option counts as an order here:
-  // it is normally numbered automatically, and a user types its number only if it was signed on paper.
+  // Check the entered number only if this step issues an order. That is so if `isOrder` is set, or if the step type has
+  // no `letter` (document number) option. Such a step is normally numbered automatically, and the user types a number
+  // only if it was signed on paper.
   if (!kind || (kind.letter && !kind.isOrder) || typeof typed.letter !== 'string') return []
   const on = typeof typed.onDay === 'string' && isDay(typed.onDay) ? typed.onDay : today
   return buildEnteredNumberWarnings(

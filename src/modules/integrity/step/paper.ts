@@ -55,8 +55,8 @@ export const getStepPaperSigner = ({signature, decisionId}: DocketStepTable): st
   signature !== null && decisionId === null ? (readSignatureLines(signature)[0]?.slice(1, -1) ?? null) : null
 
 /**
- * Matches the titles of the positions that decide on a memorandum. A memorandum to such a position is signed by its
- * writer and, below that, by the addressee.
+ * Matches the Thai titles of the governor, a deputy governor and the Chief of the Provincial Office. These officials
+ * decide on memoranda addressed to them, so they sign below the writer.
  */
 const deciderTitlePattern = /^((รอง)?ผู้ว่าราชการ|หัวหน้าสำนักงาน)จังหวัด/
 
@@ -163,7 +163,10 @@ export const stepTemplate: DocumentTemplate = {
     (await import('../correction/numbering.actions.ts')).recordStepNumberAndDate(...args),
 }
 
-/** Returns the accusation as the office has stated it in the appointing order or for a manifest offence. */
+/**
+ * Returns the office's latest wording of the accusation, on one line. It comes from the order that appointed the
+ * inquiry, or from the step that recorded a manifest (self-evident) offence.
+ */
 const statedMatter = (whose: ProceedingsView): string | undefined =>
   listStepsIncludingEarlierProceedings(whose, 'inquiry-ordered', 'manifest')
     .findLast(({details}) => details.matter)

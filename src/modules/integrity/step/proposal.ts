@@ -50,8 +50,8 @@ export const docketStepApproval: ApprovalKind = {
     const opening = form === 'letter' ? `(หนังสือถึง ${to}) ${paper.opening}` : paper.opening
     const marked = `(ลับ) ${title.slice(0, 200).trim()} เรื่องที่ ${reference}`
     const request = {unitId, unitName: office, title: marked, amount: null}
-    // New orders are submitted with a covering memorandum. A request that was submitted without one must keep its
-    // original content, because changed content could no longer be signed.
+    // Add a covering memorandum to an order's approval request, unless the request was already submitted without one.
+    // Adding it then would change the submitted content, and a changed request cannot be signed.
     if (form === 'order' && (frozen === undefined || 'memo' in frozen))
       return {...request, names: {memo: ''}, ...buildOrderCoveringMemo(step.kind, unitId, paper)}
     const document = paper.forSigner
@@ -112,14 +112,14 @@ async function listSigningObstacles(at: DocketStepContext, row: DocketStepTable,
 }
 
 /**
- * Returns a stored document in its default wording, so that the office's rewording is not mistaken for a change in the
- * records.
+ * Rebuilds a stored document with Mukda's default wording, for comparison with a freshly generated one. Otherwise the
+ * office's own edits to the wording would look like changes in the case's data.
  */
 function restoreDefaultWording(stored: string): StepDocument {
   const paper = readStepDocument(stored)
   if (paper.wording) return {...paper, ...buildBodyFromStandardWording(paper.wording).document}
-  // Documents from earlier releases have a dotted blank where they cite an unnumbered order. Remove it for the
-  // comparison.
+  // When a document cited an order that had no number, earlier releases printed a row of dots for the number. Remove
+  // the dots, so that they do not count as a difference from the rebuilt document.
   return readStepDocument(stored.replace(/ ที่ \.{20}(?= ลงวันที่)/g, ''))
 }
 
@@ -132,7 +132,8 @@ async function changedFacts(now: DocketStepContext, kind: StepKind, row: DocketS
   const proposed = now.proposed.filter(({id}) => id !== row.id)
   const at = {...now, proposed, today: row.onDay, who: kind.about === 'docket' ? null : now.who}
   const stored = restoreDefaultWording(row.paper)
-  // Clear the order number, because the step itself has since taken it and validation would reject it as a duplicate.
+  // Clear the order number before validating the saved form input again. The number is now in use by this very step, so
+  // it would be rejected as a duplicate.
   const body = {...readJson(row.typed), ...(kind.isOrder && {letter: ''})}
   try {
     const {paper} = (await parseStepForm(kind, {...at, proposedText: JSON.stringify(stored)}, body, [])).step

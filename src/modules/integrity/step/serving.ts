@@ -29,7 +29,10 @@ export const buildDocumentDeliveryQuestions = () => ({
   posted: ask.optionalText(60, {...fieldLabels('posted'), width: 'medium'}),
 })
 
-/** Builds the stored details of a service step. If the accused refused to sign, a witness is required. */
+/**
+ * Builds the details to store when a document is delivered to the accused: the method, and the date on which it legally
+ * counts as delivered. If the accused refused to sign for it, a witness is required.
+ */
 export function buildDocumentServiceDetails(
   documentKind: ServedDocumentKind,
   input: {way: DocumentServiceMethod; onDay: Day; witness: string | null},
@@ -40,7 +43,10 @@ export function buildDocumentServiceDetails(
   return {way, knownOn: calculateDeemedServiceDate(documentKind, way, onDay)}
 }
 
-/** Adds the date of deemed service to a step's summary, for use as a step kind's `says`. */
+/**
+ * Appends to a docket step's summary the date on which the document legally counts as delivered to the accused. Pass
+ * this function as `says` when defining a step.
+ */
 export const appendDeemedServiceDate = (
   _at: unknown,
   {details}: {details: DocumentServiceDetails},

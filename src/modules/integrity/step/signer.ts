@@ -50,7 +50,8 @@ async function accusesColleague({db, actor, clock}: SignerCheckContext, {accused
   const files = await db.selectFrom('official').select(['id', 'unitId']).where('id', 'in', ids).execute()
   const unitOf = ({officialId}: PersonIdentity) => directory.get(files.find(({id}) => id === officialId)?.unitId ?? '')
   if (hasRole(actor, fallbackCaseManagerRole)) return accused.some((who) => unitOf(who)?.kind === 'audit-unit')
-  // For a case officer assigned from elsewhere, colleagues are the members of that officer's own unit.
+  // If the user is neither a case manager nor an HR officer, an accused person counts as their colleague only if both
+  // are in the same unit.
   if (!hasRole(actor, ...caseManagerRoles, 'hr-officer')) return accused.some((who) => unitOf(who) === unitOf(actor))
   const ofHr = selectRoleHolders(db, ['hr-head', 'hr-officer'], clock.today())
   const staff = await db.selectFrom('account').select(['officialId', 'name']).where('id', 'in', ofHr).execute()
@@ -93,9 +94,9 @@ async function isHistoricalCase({db, clock}: SignerCheckContext, {docket: {id: d
 
 /**
  * Determines the safeguards for a docket step that was signed on paper and entered later. A second person must verify
- * the scan if the accused is the user's colleague, or if the step decides a case involving an oversight official. Any
- * other decision or revocation raises an alert, because those two checks rely on the list of accused, which the case
- * manager controls.
+ * the scan if the accused is the user's colleague, or if the step decides a case involving an oversight official. The
+ * case manager could evade both checks by editing the list of accused. Every other decision or revocation therefore
+ * raises an alert.
  */
 export async function determinePaperStepSafeguards(
   typing: SignerCheckContext,
@@ -125,8 +126,8 @@ export async function determinePaperStepSafeguards(
 }
 
 /**
- * Returns the authority to sign a step on paper, which is the governor's unless the docket involves the governor.
- * Without `stepId`, the result serves only to suggest and validate a signer's name.
+ * Returns the rules on who may sign a docket step on paper. The governor signs, unless the docket involves the
+ * governor. If `stepId` is omitted, use the result only to suggest and validate a signer's name.
  */
 export async function loadStepSigningPolicy(
   typing: SignerCheckContext,

@@ -37,9 +37,9 @@ async function getWordingStage(
   if (!parseStoredStepDocument(row)?.wording || dossier.docket.state === 'withdrawn') return 'frozen'
   if (row.state === 'proposed') {
     const request = await findOpenDecision(db, docketStepSubject, row.id)
-    // Only the user who submitted the step may edit its wording, because editing resubmits it in the editor's name. A
-    // submitter may not sign the step or record its signature, and a colleague's edit would free the original submitter
-    // from that restriction.
+    // Only the submitter may edit a pending step's wording. An edit resubmits the step, which makes the editor its
+    // submitter. A colleague's edit would thus let the original submitter sign the step or record its signature, which
+    // submitters must not do.
     return request && request.proposedBy === actor.accountId && !(await hasSignature(db, request.id))
       ? 'draft'
       : 'frozen'
@@ -105,7 +105,10 @@ function privateValues(dossier: Dossier, text: string): string[] {
   ].filter((value) => value !== null)
 }
 
-/** Authorises the rewording of a step's document. Its authors are the users who may take that step. */
+/**
+ * Checks that the user may edit the wording of the document that a docket step produces. This takes the same permission
+ * as recording the step.
+ */
 export const requireStepAuthor: DocumentAuthorGuard = async (deps, db, caller, id) => {
   const row = orNotFound(await docketStepById(db, id))
   const {docket, allowed} = orNotFound(await findReadableDocket(db, caller.ability, row.docketId))
@@ -132,7 +135,8 @@ export const requireStepAuthor: DocumentAuthorGuard = async (deps, db, caller, i
 
 export const editableCoveringMemo: EditableDocument = {
   name: coveringMemoWordingKey,
-  // The accused is not handed the memorandum, so it may name a witness.
+  // Turn off the check for witness names in the text. The accused never receives the covering memorandum, so it may
+  // name a witness.
   requireAuthor: async (...args) => ({...(await requireStepAuthor(...args)), checkText: () => []}),
   async draft(_, db, id) {
     const row = await docketStepById(db, id)

@@ -30,9 +30,9 @@ function getFieldLabelKey({area, kind, own = []}: StepKind, name: string, {widge
 const maxTextLength = 20_000
 
 /**
- * Builds the form questions for a docket step that was signed on paper and is entered later. The document number is
- * required for orders. That includes step kinds without a `letter` option, which are orders that Mukda would otherwise
- * number automatically.
+ * Builds the date, document number and signer fields for a docket step that was already signed on paper. The number is
+ * required only for orders. A step kind without a `letter` option is also an order, one that Mukda normally numbers
+ * itself.
  */
 const buildPaperQuestions = ({isOrder, letter}: StepKind) => ({
   onDay: ask.dateQuestion({label: 'paperRecord.field.doneOn', help: 'paperRecord.help.doneOn'}),
@@ -69,7 +69,10 @@ export const questionsToFields = (asks: ask.StepQuestions, labels: string): Fiel
 
 const anyDay = ask.dateQuestion({label: 'docket.field.onDay'})
 
-/** The date fields of a step's form for which a distant date needs confirmation, for use in the form's `adapt`. */
+/**
+ * The date fields of a docket step's form in which the user must confirm a date that is far from today. Used by the
+ * form's `adapt` function.
+ */
 export const stepDateFields = questionsToFields(
   {onDay: anyDay, effectiveOn: anyDay, absentFrom: anyDay},
   'docket.field',

@@ -41,8 +41,8 @@ export const getStepAvailability = (kind: StepKind, now: DocketSnapshot) =>
     : kind.when(now)
 
 /**
- * Returns a date on which the step is available: today or, if the user enters the step's date (`isDated`), an earlier
- * date. Returns undefined if there is none.
+ * Finds a date on which this docket step may be taken, or undefined if there is none. Today is tried first. If the user
+ * can enter the step's date (`isDated`), earlier dates are tried too.
  */
 export const findStepAvailableDate = (kind: StepKind, now: DocketSnapshot, isDated: boolean) =>
   [now.today, ...(isDated ? [getLatestStepDate(now), ...(kind.lapsedAfter?.(now) ?? [])] : [])].find((today) =>
@@ -145,7 +145,10 @@ async function storeWording(tx: Tx, id: string, unitId: string): Promise<void> {
   if (paper !== row.paper) await docketSteps.change(tx, row, {paper}, 'step-proposed', {unitId})
 }
 
-/** Makes the approval request of a proposed step. */
+/**
+ * Submits a proposed step of a disciplinary case for approval. Withdraws any returned request for the same type of step
+ * and the same accused.
+ */
 export async function submitStep(tx: Tx, deps: Deps, kind: StepKind, id: string, at: DocketStepContext): Promise<void> {
   const {docket, who} = at
   const route = await chooseApprovalRoute(tx, kind, at)

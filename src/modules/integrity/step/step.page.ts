@@ -37,8 +37,8 @@ export const listAvailableStepLinks = (opened: AuthorisedDossier, today: Day, t:
         const when = getStepAvailability(kind, {...opened, who, today})
         if (!when && !findStepAvailableDate(kind, {...opened, who, today}, true)) return []
         const accusedId = who?.id ?? null
-        // While a step about an accused awaits the governor's signature, no other signed step about that accused is
-        // marked as next.
+        // If a step for this accused person already awaits the governor's signature, do not suggest another step that
+        // needs a signature as their next action.
         const waits = kind.signed && who !== null && opened.proposed.some((step) => step.accusedId === accusedId)
         const href = newStepPath(opened.docket.id, kind.kind, accusedId)
         return {

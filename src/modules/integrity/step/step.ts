@@ -26,9 +26,9 @@ export type DocketStepContext = DocketSnapshot & {
   fromPaper?: boolean
   isCorrection?: boolean
   /**
-   * The text of a step's document as it was submitted for signature. It is set only while the document is regenerated
-   * to detect changes in the records. If this text uses an earlier release's phrasing, the generator must reuse that
-   * phrasing, or a false change is reported.
+   * The text of the step's document as it was submitted for signature. It is set only when the document is regenerated
+   * and compared with this text, to detect changes in the records. The generator must keep any older release's phrasing
+   * that it finds here, or the comparison would report a false change.
    */
   proposedText?: string
 }
@@ -40,8 +40,8 @@ export type StepDraft<K extends DocketStepName = DocketStepName> = Pick<
 >
 
 /**
- * The document that a step produces, always in Thai. The form `record` is a committee's document, which lists its own
- * `signers`.
+ * The document that a docket step produces, always in Thai. If `form` is 'record', it is a committee's document, and
+ * `signers` lists who signs it.
  */
 export type StepDocument = DocumentBody & {
   form: 'order' | 'letter' | 'memo' | 'record'
@@ -82,7 +82,7 @@ export type StepKind<K extends DocketStepName = DocketStepName, A extends StepQu
    */
   area: string
   about: 'docket' | 'accused'
-  /** The permission needed to take the step. Null if only Mukda records it. */
+  /** The permission that a user needs to record this step. Null for a step that is only ever recorded automatically. */
   by: Exclude<DocketAction, 'read'> | null
   /**
    * Returns 'next' if the proceedings require this step now, 'possible' if the step is optional, or false if it is
@@ -90,8 +90,8 @@ export type StepKind<K extends DocketStepName = DocketStepName, A extends StepQu
    */
   when(now: DocketSnapshot): 'next' | 'possible' | false
   /**
-   * Set if the step takes effect only once the governor signs. With `past-governor`, the next position in rank signs if
-   * the docket involves the governor.
+   * Set if the step takes effect only once the governor signs it. `past-governor` adds a fallback: if the case involves
+   * the governor, the next position in rank signs instead.
    */
   signed?: true | 'past-governor'
   /** Set if the accused receives the step's document, in which case its text (`words`) must not name a witness. */
@@ -130,7 +130,10 @@ export type StepKind<K extends DocketStepName = DocketStepName, A extends StepQu
     input: StepAnswers<A> & SharedStepInput,
     refuse: ReportFieldError,
   ): DocketStepDetails[K] | Promise<DocketStepDetails[K]>
-  /** Returns the ID of the accused, if the answers make a docket-level step concern one accused. */
+  /**
+   * Some steps normally apply to the whole docket, but the form's answers can limit them to one accused person. Returns
+   * that person's ID, or null.
+   */
   whose?(draft: StepDraft<K>): string | null
   /** Returns the errors that block the step. It runs when the form is submitted and again when the step is signed. */
   problems?(at: DocketStepContext, draft: StepDraft<K>): Promise<Problem[]>
@@ -164,7 +167,9 @@ export type StepKind<K extends DocketStepName = DocketStepName, A extends StepQu
    * corrected.
    */
   recounted?: true
-  /** Set if the step amends or revokes a signed document. Its link is then shown under that document. */
+  /**
+   * Set if the step amends or revokes a signed document. The link to the step's form is then shown under that document.
+   */
   amends?: true
 }
 

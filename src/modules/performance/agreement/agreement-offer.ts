@@ -1,5 +1,5 @@
-// Agreements of offices that can be put on a committee's agenda, before they are signed or later to review their
-// results.
+// Lets an office's performance agreement be proposed for a committee's agenda. The committee can consider it before
+// signing, or review its results later.
 import {canSome} from '#core'
 import type {AgendaProposalKind} from '#services/agenda-offers'
 import {listAgreementsForAgenda} from './agreement.store.ts'

@@ -29,8 +29,8 @@ const agreementFacts: Subject = {
 }
 
 /**
- * The compliance rule subject for agreements. Before its fiscal year begins, an agreement is checked only once it has
- * been submitted for signature. Checks for another date use today's indicators.
+ * Supplies performance agreements to the compliance rules. An agreement for a future fiscal year is checked only once
+ * it has been submitted for signature. A check as of another date still uses the agreement's current indicators.
  */
 export const agreementRuleSubject: RuleSubject = {
   subject: agreementFacts,

@@ -16,7 +16,10 @@ export const agreementPath = (id: string): string => `${agreementsPath}/${id}`
 /** Identifies an agreement by the unit or official that makes it, and by its framework, level and fiscal year. */
 export type AgreementKey = Pick<AgreementTable, 'framework' | 'level' | 'fiscalYear' | 'unitId' | 'officialId'>
 
-/** Every framework with each of its levels, as one choice in a form, such as `agency.person`. */
+/**
+ * The types of performance agreement that a form offers, one for each combination of framework and level. For example,
+ * `agency.person` is an individual's agreement under the `agency` framework.
+ */
 export const agreementKinds = agreementFrameworks.flatMap(({framework, levels}) =>
   levels.map((level) => ({value: `${framework}.${level}`, framework, level})),
 )

@@ -27,8 +27,9 @@ import {loadAgreementCountersigningPolicy, recordMakerPaperSignature} from './si
 import {recordOutsideSignature, validateAgreementComplete} from './signing.actions.ts'
 
 /**
- * The input for a change signed on paper. `doneOn` and `signer` are the receiving party's signature date and name.
- * `makerName` is null for an official's own agreement.
+ * The input for recording an amendment to a performance agreement that both parties signed on paper. `signer` and
+ * `doneOn` say who signed for the receiving party, and when. `makerName` and `makerSignedOn` do the same for the
+ * responsible party. `makerName` is null for an individual official's agreement.
  */
 type SignedChange = ScannedPaper & {
   signer: string
@@ -63,7 +64,10 @@ async function validateEditionDateOrder(
   ])
 }
 
-/** Puts the drafted change into effect with the dates of its signatures. @throws Refusal invalid, conflict */
+/**
+ * Applies a draft change to a performance agreement that was signed on paper, using the dates of the paper signatures.
+ * @throws Refusal invalid, conflict
+ */
 export async function recordAgreementChangeFromPaper(
   tx: Tx,
   deps: Deps,
@@ -119,8 +123,9 @@ export const agreementChangeOnPaperHandler: OnPaperHandler = {
   subject: agreementSubject,
   async power(typing, on) {
     const power = await loadAgreementCountersigningPolicy(typing, on)
-    // The person who signed this change for the office must not also sign as the receiving party. Look that person up
-    // separately, because the office may have had a new head since the original agreement was signed.
+    // One person must not sign a change to an agreement for both parties. Look up who signed this change for the
+    // office, and exclude them from signing as the receiving party. The original agreement's signer is not enough,
+    // because the office may have a new head.
     const name = on.partId && (await findAgreementPaperSigner(typing.db, on.subjectId, on.partId, 'maker'))
     return {...power, concerned: [...(power.concerned ?? []), ...(name ? [{name}] : [])]}
   },

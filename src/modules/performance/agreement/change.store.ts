@@ -7,8 +7,8 @@ export const agreementChanges = withEvents('agreementChange', {
   of: 'agreementId',
   event: 'performance.agreement',
   as: {signedOn: 'day'},
-  // These columns are not logged, because the event's type and reason, the approval request and the individual drafting
-  // events already record them.
+  // These columns are left out of audit events because they would be redundant. The same information is in each event's
+  // type and reason, in the approval request, and in the events logged while drafting the change.
   unlogged: ['state', 'reason', 'decisionId', 'newEdition', 'oldEdition'],
 })
 

@@ -37,8 +37,8 @@ export const buildAgreementClauses = (row: AgreementTable, indicators: DocumentB
   })
 
 /**
- * Returns true if the user may reword an agreement's clauses. Permission to submit their own agreement is not enough,
- * because an author can set the default wording for the whole unit.
+ * Whether the user may edit the wording of a performance agreement's clauses. Anyone who may do so can also set the
+ * default wording for the whole unit. Permission to submit only their own agreement is therefore not enough.
  */
 export const mayRewordAgreement = (ability: Ability, row: AgreementTable): boolean =>
   can(ability, 'propose', agreementSubject, {...row, officialId: null})

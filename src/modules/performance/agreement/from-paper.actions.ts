@@ -43,8 +43,8 @@ type SignedAgreementInput = ScannedPaper & {
 }
 
 /**
- * Validates an agreement's terms and recalculates its scores, because results may have been entered against mistyped
- * targets.
+ * Checks that a performance agreement is complete, and recalculates the scores of its results. The old scores may be
+ * based on targets that were mistyped and have since been corrected.
  * @throws Refusal invalid.
  */
 async function validateTermsAndRescore(tx: Tx, row: AgreementTable): Promise<void> {

@@ -48,8 +48,8 @@ const listSignatories = (deps: Deps, db: Reader, unitId: string, office: Office,
   listEligibleSigners(deps, db, {office, unitId, matter: agreementDocumentType, amount: null, proposedBy: null}, day)
 
 /**
- * Returns the roles that can sign for a party. The list is empty for an official who makes their own agreement, and for
- * a receiving party above the province.
+ * Returns the roles that can sign a performance agreement for one of its two parties. The list is empty if that party
+ * is an individual official, or an authority above the province.
  */
 function listPartyRoles(
   {framework, fiscalYear, level, officialId}: AgreementKey,
@@ -111,15 +111,16 @@ export function createAgreementPartyFinder(deps: Deps, db: Reader) {
   }
 
   /**
-   * Returns a party's name and position: the post holder, or else the person acting in the position, but never a mere
-   * delegate. The name is empty if there is neither.
+   * Returns the name and position of one party to a performance agreement. This is the position's holder, or else the
+   * person acting in it, and the name is empty if there is neither. Someone who only has delegated signing authority is
+   * never chosen.
    */
   async function of(side: AgreementKey, party: AgreementParty): Promise<{name: string; post: string}> {
     let offices = listPartyRoles(side, party)
     if (offices === headRoles) {
       units ??= await loadUnitDirectoryOnDate(db)
-      // If the unit has its own head today, look only for a unit head, even if that head will have left when the
-      // agreement starts. The Chief of the Provincial Office must not be named instead.
+      // Only a unit without its own head may have the Chief of the Provincial Office as its signer. Check for a head as
+      // of today, so that the Chief is not named just because the present head leaves before the agreement starts.
       const hasOwnHead = (await holdersOn(side, party, [today], ['unit-head'])).length > 0
       offices = hasOwnHead ? ['unit-head'] : listUnitHeadRoles(units, side.unitId)
     }
@@ -137,7 +138,10 @@ export function createAgreementPartyFinder(deps: Deps, db: Reader) {
   const namedHolder = async (row: AgreementTable, party: AgreementParty, days: Day[]) =>
     (await holdersOn(row, party, days)).find(({name}) => isSameName(name, row[`${party}Name`]))
 
-  /** Returns true if the party was named for the coming fiscal year and had not yet taken office on `day`. */
+  /**
+   * Whether an agreement for the coming fiscal year names a signer who takes office later. That is, the person does not
+   * hold the position on `day`, but will when the year starts.
+   */
   async function isIncoming(row: AgreementTable, party: AgreementParty, day: Day): Promise<boolean> {
     const start = fiscalYearStart(row.fiscalYear)
     return today < start && !(await namedHolder(row, party, [day])) && Boolean(await namedHolder(row, party, [start]))
@@ -169,8 +173,8 @@ export function createAgreementPartyFinder(deps: Deps, db: Reader) {
   }
 
   /**
-   * Returns the current post holders for the parties of a draft whose name is missing, who have left, or whose stated
-   * position is wrong.
+   * Returns replacement names and positions for the signers of a draft agreement, taken from the current post holders.
+   * A signer is replaced if the name is blank, the person has left, or the stated position is wrong.
    */
   async function newNames(row: AgreementTable) {
     const names: Partial<Record<`${AgreementParty}${'Name' | 'Post'}`, string>> = {}
@@ -185,7 +189,10 @@ export function createAgreementPartyFinder(deps: Deps, db: Reader) {
     return names
   }
 
-  /** Lists the reasons why a draft's parties cannot sign it, today or on the given signature dates. */
+  /**
+   * Lists the reasons why a draft performance agreement cannot be signed, such as a closed unit or a party who has
+   * left. `days` gives each party's signature date, and defaults to today.
+   */
   async function problems(row: AgreementTable, days = {maker: today, receiver: today}): Promise<Problem[]> {
     const closedOn = (await rowById(db, 'unit', row.unitId))?.closedOn
     if (closedOn && closedOn <= days.maker) return [{field: '', message: {key: 'agreement.problem.unitClosed'}}]

@@ -32,8 +32,8 @@ export async function applySignedAgreementChange(
 }
 
 /**
- * Restores the version before the latest change, and resets that change to the status and signature date given in
- * `unsigned`.
+ * Undoes the latest signed change to a performance agreement by restoring the previous terms. The change itself is
+ * kept, with the status and signature date given in `unsigned`.
  */
 export async function undoAgreementChange(
   tx: Tx,
@@ -58,7 +58,11 @@ export async function undoAgreementChange(
   await agreements.change(tx, row, {...terms, edition: change.edition - 1}, 'change-undone', payload)
 }
 
-/** Writes the indicators of an edition and scores the results again. @returns the agreement's new scale and periods */
+/**
+ * Replaces a performance agreement's indicators with those of the given edition (version), and recalculates the scores
+ * of its recorded results.
+ * @returns the agreement's new scoring scale and reporting periods
+ */
 async function applyEdition(tx: Tx, row: AgreementTable, {scale, periods, indicators}: AgreementEdition) {
   const before = await listAgreementIndicators(tx.db, row.id)
   await assertResultTypesUnchanged(tx.db, row.id, indicators)

@@ -37,9 +37,9 @@ async function loadAgreementWithMakers({db}: SignerCheckContext, id: string) {
 }
 
 /**
- * Returns the people with a conflict of interest in approving an agreement, namely those who make it. For an agreement
- * with the ministry the result is empty, because the only signature collected in Mukda is that of the party making the
- * agreement.
+ * Returns the people who commit to a performance agreement, and therefore have a conflict of interest in approving it.
+ * Returns nobody for an agreement with the ministry. For such an agreement, Mukda collects only the committing party's
+ * own signature.
  */
 export async function loadAgreementConflictsOfInterest(
   typing: SignerCheckContext,
@@ -115,8 +115,8 @@ export async function recordMakerPaperSignature(
 type ReceiverSignature = {receiverName: string; signedOn: Day}
 
 /**
- * Records the paper signature of a receiving party above the province. `partId` is the ID of the signed change, or else
- * of the agreement.
+ * Records that an authority above the province, such as the ministry, signed a performance agreement on paper. `partId`
+ * is the amendment's ID if an amendment was signed, and otherwise the agreement's ID.
  * @throws Refusal invalid.
  */
 export async function recordReceivingPartyPaperSignature(
@@ -177,8 +177,8 @@ export const agreementSignatureCorrection = agreements.correction({
 })
 
 /**
- * Corrects the date and signer of the external party's signature on a change. The printed agreement shows those of the
- * latest change, and is then archived again.
+ * Corrects who signed an agreement's amendment for the external party, and when. The printed agreement shows the latest
+ * amendment's signature, so correcting that one also archives the document again.
  */
 export const agreementChangeSignatureCorrection = agreementChanges.correction({
   parent: (tx, id) => agreements.lockForUpdate(tx, id, 'propose', null),

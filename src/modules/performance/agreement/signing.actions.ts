@@ -129,8 +129,8 @@ async function requireInOffice(
     const isIncoming = await finder.isIncoming(row, side, days[side])
     if (!isIncoming && !(await finder.hasLeft(row, side, days[side]))) continue
     const name = row[`${side}Name`]
-    // The named party did not hold the position on the signature date. Accept this if that very person signed the
-    // request, because they may have been acting in a position that they used to hold.
+    // According to the records, the person named in the agreement did not hold the position on the signature date.
+    // Allow this if that person actually signed. They may have been acting in their former position.
     if ((await listPartySignatures(tx.db, decisionId)).some(({lines}) => lines[0] === `(${name})`)) continue
     const key = isIncoming ? 'agreement.problem.partyIncoming' : 'agreement.problem.partyDeparted'
     throw new Refusal('conflict', {key, values: {name}})
@@ -138,8 +138,9 @@ async function requireInOffice(
 }
 
 /**
- * Undoes `finishChangeApproval`, so that the change awaits signature again.
- * @throws Refusal conflict if another change or the external party's signature has followed.
+ * Undoes the approval of a change to a performance agreement (`finishChangeApproval`), so that it awaits signature
+ * again.
+ * @throws Refusal conflict if another change has been started since, or the external party has signed
  */
 async function reopenChange(tx: Tx, row: AgreementTable, change: AgreementChangeTable): Promise<void> {
   const waiting = {state: 'proposed', makerSignedOn: row.officialId === null ? null : change.makerSignedOn} as const

@@ -1,4 +1,4 @@
-// The pages on which an agreement gets its parties, is signed, changed or cancelled.
+// Routes for setting the parties to a performance agreement, and for signing, amending or cancelling it.
 
 import type {Deps, Translate, Tx} from '#core'
 import {conflict} from '#lib'

@@ -46,7 +46,8 @@ async function lockAppraisal(
   version: number | null,
 ): Promise<AppraisalTable> {
   if (!(await appraisalForms.one(tx.db, tx.ability, id))) throw notFound()
-  // Check the version before the permission, which depends on the status, so that a stale form gives a conflict error.
+  // Check the version before the permission. Another user may have changed the appraisal's status, on which the
+  // permission depends. An outdated form should then fail with 'conflict' instead of 'forbidden'.
   const form = await appraisalForms.locked(tx, id, version)
   tx.require(action, appraisalSubject, form)
   return form

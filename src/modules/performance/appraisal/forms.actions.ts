@@ -65,8 +65,8 @@ export const syncAppraisalsNightly: JobRunner = async (deps, {caller, signal}) =
     if (signal.aborted) return null
     const followed = await transact(deps, caller, async (tx) => {
       const round = await appraisalRounds.locked(tx, id, null)
-      // Skip a round that is open only because imported results await screening, since HR has not asked for appraisals
-      // to be created.
+      // An appraisal round can be open only because scores imported from paper await the screening committee. Skip such
+      // a round, since HR has not asked for its appraisals to be created.
       const isOnPaper = round.openedAt === null && (await listRoundAppraisals(tx.db, id)).every(isImportedAppraisal)
       if (round.state !== 'open' || isOnPaper) return {made: 0, changed: 0}
       const {made, changed} = await syncRoundWithRegister(tx, round)

@@ -1,4 +1,5 @@
-// Bulk queries on the appraisals of a round, and on the reported indicator levels with which appraisals are prefilled.
+// Bulk queries for the appraisals in one appraisal round. They also load the achievement levels already reported for
+// performance indicators, which prefill the appraisals.
 import {inBatches, insertMany, type Reader, type Writer} from '#core'
 import {withAssessedFigures} from '../indicator/assessment.ts'
 import {listOutdatedReports} from '../report/report.store.ts'
@@ -124,8 +125,9 @@ export async function deleteAppraisalSegments(db: Writer, ids: string[]): Promis
 const scoreToLevelDivisor = 1000
 
 /**
- * Loads each indicator's level, in hundredths, from the latest submitted agreement report whose period ends within the
- * round. The level is null if the result is outdated, has no data or is not due yet.
+ * Loads the level (1 to 5, in hundredths) that each of an appraisal's indicators reached under the performance
+ * agreement. It uses the latest submitted progress report whose period ends within the appraisal round. The level is
+ * null if the result is outdated, has no data or is not due yet.
  */
 export async function loadReportedIndicatorLevels(db: Reader, {form, items}: AppraisalSegmentData) {
   const indicatorIds = ['', ...items.flatMap(({indicatorId}) => indicatorId ?? [])]

@@ -7,8 +7,9 @@ import {loadAppraisalHierarchy} from './hierarchy.store.ts'
 import {listSuperiorsOnDate} from './superiors.ts'
 
 /**
- * Builds the query for released appraisals only, because a competency gap would reveal an unreleased result. A null
- * `ability` skips the permission check, and must be used only for counts.
+ * Selects the appraisals whose results have been released to the official. Competency gaps must come only from these,
+ * because a gap would give away an unreleased result. Passing null for `ability` skips the permission check, so do that
+ * only for counts.
  */
 export const selectReleasedAppraisals = (db: Reader, ability: Ability | null) =>
   db

@@ -60,8 +60,8 @@ export async function loadAppraisalHierarchy(db: Reader, unitId: string, period:
 }
 
 /**
- * Loads the appraisal hierarchy of a period, plus the successors of heads who have left by `day`. Successors are needed
- * because a round is scored after it ends.
+ * Loads who headed each unit during an appraisal period. For each head who has left by `day`, it also loads the
+ * successor. Appraisals are scored after the period ends, when the original head may be gone.
  */
 export async function loadHierarchyWithSuccessors(
   db: Reader,

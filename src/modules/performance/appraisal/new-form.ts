@@ -1,5 +1,5 @@
-// Builds a new appraisal: its segments according to the personnel register, the items scored in each segment, and its
-// superiors.
+// Builds a new appraisal for an official. The appraisal period is divided into segments according to the personnel
+// register, and each segment has its own items to score. Also determines who appraises and who reviews.
 import {newId, readJson} from '#lib'
 import type {Day} from '#thai'
 import {formatIndicatorNumber} from '../decimal.ts'
@@ -31,8 +31,9 @@ const toSuperiorColumns = (superior: AppraisalSuperior | undefined | null) => ({
 })
 
 /**
- * Returns the columns for an appraisal's appraiser and reviewers, as of the end date of the segment. `assigned` is an
- * appraiser assigned by HR.
+ * Determines an official's appraiser and reviewers for one segment of the appraisal period, and returns them as table
+ * columns. The superiors in office on the segment's last day are used. Pass `assigned` if HR chose the appraiser by
+ * hand.
  */
 export function resolveAppraisalSuperiors(
   house: AppraisalHierarchy,

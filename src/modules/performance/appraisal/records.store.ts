@@ -24,8 +24,8 @@ const scores = {resultsScore: formatWeight, behaviourScore: formatWeight}
 const copiedColumns = ['roundId', 'officialId', 'positionTitle', 'positionLevel', 'onProbation'] as const
 const weights = ['resultsWeight', 'behaviourWeight'] as const
 /**
- * The columns that identify the superiors. They are not logged automatically, because actions add the superiors' names
- * to their events.
+ * The columns that identify an appraisal's assessor and reviewers. They are left out of automatic audit logging,
+ * because the actions log these people's names instead.
  */
 const superiors = ['assessorId', 'assessorOffice', 'reviewerId', 'reviewerOffice', 'upperId', 'upperOffice'] as const
 

@@ -24,8 +24,8 @@ export function calculateAppraisalPartScore(items: readonly ScoredItem[]): numbe
 type ShareScores = Pick<AppraisalSegmentTable, 'days' | 'resultsScore' | 'behaviourScore'>
 
 /**
- * Averages one part's score over an appraisal's segments, weighted by their days. Returns null until every segment is
- * scored.
+ * Averages the results score or the behaviour score over the segments into which an appraisal period is split. Each
+ * segment is weighted by its number of days. Returns null until every segment is scored.
  */
 function averageByDays(shares: readonly ShareScores[], part: 'resultsScore' | 'behaviourScore'): number | null {
   const days = shares.reduce((sum, share) => sum + share.days, 0)

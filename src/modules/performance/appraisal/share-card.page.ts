@@ -9,8 +9,8 @@ import {appraisalSegmentPath, appraisalSegmentSubject, appraisalSubject} from '.
 import type {AppraisalItemTable, AppraisalSegmentTable} from './tables.ts'
 
 /**
- * Returns a segment's status as used in message keys. The extra status `self-assessed` means that the official has
- * finished the self-assessment.
+ * Returns the status of one segment of an appraisal, for looking up its label. This is normally the stored `state`. It
+ * is `self-assessed` if the segment is under way and the official has finished the self-assessment.
  */
 export const getAppraisalSegmentStatusKey = ({
   state,

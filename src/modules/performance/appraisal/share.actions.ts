@@ -138,9 +138,9 @@ export async function saveAppraisalSelfAssessment(
 }
 
 /**
- * Records the appraiser's levels for a segment. `finished` closes the segment, and closing the last one sends the
- * appraisal to the reviewer.
- * @throws Refusal conflict if the indicators are not finalised or the segment's period has not ended.
+ * Saves the appraiser's ratings for one segment (part of the period) of an appraisal. `finished` closes the segment.
+ * Closing the last segment sends the appraisal to the reviewer.
+ * @throws Refusal conflict if the indicators are not finalised, or if the segment is closed before its period ends.
  */
 export async function scoreAppraisalSegment(tx: Tx, place: AppraisalSegmentRef, input: LevelsInput): Promise<void> {
   const {form, share, items} = await lockShare(tx, place, input.version, 'assess', 'transcribe')
@@ -162,7 +162,10 @@ export async function scoreAppraisalSegment(tx: Tx, place: AppraisalSegmentRef, 
   if (input.finished) await finaliseScoreIfComplete(tx, form)
 }
 
-/** Once every segment is scored, calculates the appraisal's score and rating and passes it to the reviewer. */
+/**
+ * Calculates an appraisal's total score and rating, and passes it to the reviewer, if any. Does nothing until all its
+ * segments (parts of the appraisal period) are scored.
+ */
 async function finaliseScoreIfComplete(tx: Tx, form: AppraisalTable): Promise<void> {
   const all = await listAppraisalSegments(tx.db, form.id)
   const scores = calculateAppraisalScores(all, form)
@@ -190,8 +193,8 @@ export async function reopenAppraisalSegment(tx: Tx, {appraisalId, shareId}: App
 }
 
 /**
- * Reopens scored segments, and clears the appraisal's result and reviews. The levels are kept for the appraiser to
- * reconsider.
+ * Reopens the given segments of an appraisal for scoring, and clears the appraisal's result and reviews. The level
+ * given to each item is kept, for the appraiser to reconsider.
  * @returns The changed values, for the audit trail event.
  */
 export async function resetAppraisalScores(

@@ -31,7 +31,10 @@ export const buildAppraisalIndicatorFormValues = (record: AppraisalSegmentData) 
     ]),
   )
 
-/** Builds the page for editing a segment's indicators. `toSettle` adds the button that finalises them. */
+/**
+ * Builds the page for editing the performance indicators in one segment (part) of an official's appraisal. If
+ * `toSettle` is true, the page also has a button that finalises them.
+ */
 export const appraisalIndicatorsPage = (
   page: FormPage,
   keys: readonly string[],

@@ -94,8 +94,8 @@ const listRowKeys = (record: AppraisalSegmentData, ctx: Ctx) =>
   listIndicatorRowKeys(listAppraisalSegmentIndicators(record).length, ctx.state.body)
 
 /**
- * Registers the pages of an appraisal segment: its indicators, the official's self-assessment and the appraiser's
- * levels.
+ * Registers the pages for one segment (part of the period) of an official's appraisal. They cover agreeing on the
+ * indicators, the official's self-assessment and the appraiser's ratings.
  */
 export function appraisalSegmentRoutes(router: Routes, deps: Deps): void {
   router.get(shareRoutePattern, (ctx) => showShare(ctx, deps))
@@ -200,8 +200,9 @@ export function appraisalSegmentRoutes(router: Routes, deps: Deps): void {
 }
 
 /**
- * Loads the segment identified in the URL. Pages use only the official's name and the round from its appraisal, because
- * some users may see nothing more.
+ * Loads the appraisal segment (one part of the appraisal period) named in the URL, and its parent appraisal as `form`.
+ * Some users may read the segment but not the whole appraisal. Pages therefore show only the official's name and the
+ * round from `form`.
  */
 async function loadRequestedShare(ctx: Ctx, deps: Deps): Promise<AppraisalSegmentData> {
   const {id = '', share: shareId = ''} = ctx.params

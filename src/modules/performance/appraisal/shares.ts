@@ -25,8 +25,8 @@ const isSameSuperior = (a: AppraisalSuperior | null, b: AppraisalSuperior | null
   a?.officialId === b?.officialId && a?.office === b?.office
 
 /**
- * Calculates an official's appraisal segments from their posting periods (`legs`), earliest first. Days not worked are
- * not counted.
+ * Splits an official's appraisal period into segments, each with one unit and one appraiser, earliest first. `legs` are
+ * the periods that the official spent in each unit. Days not worked are not counted.
  */
 export function calculateAppraisalSegments(
   hierarchy: AppraisalHierarchy,

@@ -7,7 +7,10 @@ import {appraisalForms, appraisalSegments} from './records.store.ts'
 import {type AppraisalHierarchy, listSuperiorsInOffice} from './superiors.ts'
 import type {AppraisalSegmentTable, AppraisalTable} from './tables.ts'
 
-/** Returns the superiors for an appraisal's remaining steps. `last` is its last segment. */
+/**
+ * Works out which superiors must perform an appraisal's remaining steps, such as scoring and review. Returns the
+ * appraisal columns to update. `last` is the final segment of the appraisal period.
+ */
 export function resolvePendingStepSuperiors(
   hierarchy: AppraisalHierarchy,
   form: AppraisalTable,
@@ -45,7 +48,8 @@ export async function reassignAppraisalsToSuccessors(
   const changed: string[] = []
   const lastShares = new Map(all.map((share) => [share.appraisalId, share]))
   for (const share of all) {
-    // A segment without an appraiser is skipped, because it waits for HR to resolve a circular assignment.
+    // Decide whether to look up the appraiser again for this segment (a part of the appraisal period). A segment with
+    // no appraiser is skipped, because HR must first resolve a circular assignment.
     const follows = share.assigned === 1 ? gone.has(share.assessorId ?? '') : (share.assessorId ?? share.assessorOffice)
     if (share.state === 'scored' || !follows) continue
     const [assessor] = listSuperiorsInOffice(hierarchy, share, share.startsOn)

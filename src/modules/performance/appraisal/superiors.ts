@@ -26,8 +26,8 @@ export type {Hierarchy as AppraisalHierarchy}
 export type UnitHeadCandidate = UnitHeadTenure & {rank: number}
 
 /**
- * Calculates who heads a unit in each part of a period. A vacancy is assigned to the next head, who must also sign for
- * that time, or to the previous head if no one follows.
+ * Splits an appraisal period by who headed the unit. Days without a head are assigned to the next head, who must sign
+ * for that time too. If there is no next head, they are assigned to the previous one.
  */
 export function calculateHeadTenures(
   claims: readonly UnitHeadCandidate[],
@@ -88,8 +88,8 @@ export function listSuperiorsOnDate(
 }
 
 /**
- * Lists an official's superiors on `day`, replacing those who have since left with their successors. `after` names the
- * superiors who already appraise or review this official; only superiors above them are returned.
+ * Lists an official's superiors as of `day`. A superior who has since left is replaced by their successor. Only
+ * superiors above those in `after` are returned, so pass the official's existing appraisers and reviewers there.
  */
 export function listSuperiorsInOffice(
   hierarchy: Hierarchy,

@@ -124,7 +124,10 @@ export type AppraisalSegmentTable = {
    * that appraiser.
    */
   assigned: number
-  /** The segment's status. A segment closed by importing a signed total score is 'scored' but has no `scoredAt`. */
+  /**
+   * The status of this segment of the appraisal. If a signed total score was imported instead of scoring in Mukda, the
+   * status is 'scored' but `scoredAt` stays null.
+   */
   state: 'agreeing' | 'under-way' | 'scored'
   resultsScore: number | null
   behaviourScore: number | null
@@ -133,7 +136,7 @@ export type AppraisalSegmentTable = {
   selfAssessedAt: string | null
   scoredAt: string | null
   scoredByName: string | null
-  /** 1 if the levels come from the printed form; `scoredByName` is then whoever recorded them. */
+  /** 1 if the ratings were copied from a paper form. `scoredByName` then names the user who typed them in. */
   onPaper: number
   version: number
 }

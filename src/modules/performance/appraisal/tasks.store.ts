@@ -70,9 +70,9 @@ const awaitsAssessor = ({state, endsOn}: Pick<AppraisalSegmentTable, 'state' | '
   state === 'agreeing' || (state === 'under-way' && endsOn <= today)
 
 /**
- * Finds the appraisal segment that an appraiser should work on after finishing `shares`. After scoring, this is another
- * segment to score; after finalising indicators, another segment whose indicators need finalising. Returns undefined if
- * the appraiser still has work to do on `shares`.
+ * Finds the appraisal segment that an appraiser should open after finishing the given ones. After scoring, it is
+ * another segment to score. After finalising indicators, it is another segment whose indicators are not final. Returns
+ * undefined if the given segments still need the appraiser's work.
  */
 export async function findNextAppraisalSegmentToAssess(
   db: Reader,
@@ -103,7 +103,10 @@ export const listAppraisalsToReview = (db: Reader, ability: Ability, after: stri
 /** The number of pending items and their earliest due date. */
 export type PendingAppraisalCount = {count: number; dueOn: Day | null; sole?: SoleShare}
 
-/** Identifies a pending segment and its round. The values are meaningful only if exactly one segment is pending. */
+/**
+ * Identifies the appraisal segment (part of an appraisal period) that awaits the user, and its round's number and
+ * fiscal year. The values come from SQL aggregates, so they are meaningful only if exactly one segment is pending.
+ */
 type SoleShare = {id: string; appraisalId: string; number: number; fiscalYear: number}
 
 const toPendingCount = ([row]: {count: number | string | bigint; dueOn: string | null}[]): PendingAppraisalCount => ({
@@ -118,7 +121,10 @@ type ShareCount = SoleShare & {
   scoredBy: string | null
 }
 
-/** Builds the query for unscored segments whose indicators are still being agreed or whose period has ended. */
+/**
+ * Selects the unscored appraisal segments (parts of an appraisal period) that need someone to act. Either their
+ * indicators are not agreed yet, or they have ended and await a score.
+ */
 const openShares = (db: Reader, rows: SqlCondition, today: Day) =>
   shares(db, rows)
     .where('appraisalShare.state', 'in', ['agreeing', 'under-way'])
@@ -152,8 +158,8 @@ function groupCountsByStep(rows: ShareCount[]): {agreeing: PendingAppraisalCount
 const queryAssessorCounts = cachedQuery(countOpen)
 
 /**
- * Counts the segments whose indicators the user has yet to finalise as appraiser, and those that the user can now
- * score.
+ * Counts the appraisal segments (parts of an official's appraisal) that await the user as appraiser. There are two
+ * counts: segments whose indicators need finalising, and segments that are ready to score.
  */
 export async function countAppraisalSegmentsAwaitingAssessor(db: Reader, ability: Ability, today: Day) {
   if (!(await hasOpenShares(db, ability.rulesFor('assess', 'AppraisalShare'), today))) return groupCountsByStep([])
@@ -161,7 +167,8 @@ export async function countAppraisalSegmentsAwaitingAssessor(db: Reader, ability
 }
 
 const queryOfficialCounts = cachedQuery((db: Reader, values: {rows: SqlCondition; today: Day; officialId: string}) => {
-  // Segments have no index on the official, so they are found through the official's appraisals.
+  // Find the official's appraisals first, and then their segments. The table of appraisal segments has no index for
+  // looking up an official directly.
   const forms = db.selectFrom('appraisal').select('appraisal.id').where('appraisal.officialId', '=', values.officialId)
   const indicators = db
     .selectFrom('appraisalItem')
@@ -231,7 +238,7 @@ export async function countAppraisalsByStatus(
   return new Map(rows.map(({state, count}) => [state, Number(count)]))
 }
 
-/** Lists the first 100 appraisals of a round that have a segment without an appraiser. */
+/** Lists up to 100 appraisals in a round that have no appraiser for all or part of the appraisal period. */
 export const listAppraisalsWithoutAssessor = (db: Reader, ability: Ability, roundId: string): Promise<AppraisalRow[]> =>
   selectAppraisalsWithNames(db)
     .where('appraisal.roundId', '=', roundId)

@@ -89,8 +89,8 @@ export async function assignAssessor(
   tx.require('edit', appraisalSubject, form)
   assertUnchanged(share, input.version)
   if (share.state === 'scored') throw conflict('appraisal.problem.scored')
-  // Accept someone in service at the segment's end, who may have scored it on paper before leaving, or someone in
-  // service today, who can score it now.
+  // The new appraiser must be in service either on the last day of this appraisal segment, or today. Someone who has
+  // left since may have scored it on paper before leaving. Someone in service today can score it now.
   const officialId = await resolveServingAssessor(
     tx.db,
     form.unitId,

@@ -22,8 +22,9 @@ export type CalibrationRoundSelection = {
 export type CalibrationPageKind = 'progress' | 'results'
 
 /**
- * Selects the round named in the query. The default is the user's latest relevant round that has ended, or else the
- * latest round. For progress pages, an ended round is preferred only until its acknowledgement deadline.
+ * Selects the appraisal round to show. If the URL names none, it picks the latest ended round that concerns the user,
+ * or else the latest round. On progress pages, an ended round stops being preferred once the deadline for acknowledging
+ * its results has passed.
  * @throws Refusal not-found if the requested round does not exist or the user may not see it.
  */
 export async function selectCalibrationRound(

@@ -7,7 +7,10 @@ import type {AppraisalRoundTable, AppraisalState} from '../appraisal/tables.ts'
 export const appraisalSteps = ['agree', 'score', 'review', 'tell', 'acknowledge'] as const
 export type AppraisalStep = (typeof appraisalSteps)[number]
 
-/** The steps at which somebody other than HR can be reminded. */
+/**
+ * The appraisal steps for which a reminder can be sent. Releasing the result (`tell`) is excluded, because HR does that
+ * step itself.
+ */
 export const remindableAppraisalSteps = [
   'agree',
   'score',
@@ -15,7 +18,10 @@ export const remindableAppraisalSteps = [
   'acknowledge',
 ] as const satisfies readonly AppraisalStep[]
 
-/** Steps that end with a signature on the printed form, and the ability needed to record it. */
+/**
+ * Maps each appraisal step that can be signed on the printed form to the permission needed to enter that signature in
+ * Mukda.
+ */
 export const paperSignaturePermissions = {review: 'transcribe', acknowledge: 'witness'} as const satisfies Partial<
   Record<AppraisalStep, string>
 >

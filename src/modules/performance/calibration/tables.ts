@@ -34,7 +34,10 @@ export type AppraisalScreeningTable = Recorded & {
   version: number
 }
 
-/** An opinion of the committee on one form, on the list of one office or, where both are null, on the whole list. */
+/**
+ * The screening committee's opinion on appraisal scores. It is about one appraisal (`appraisalId`) or one office's
+ * scores (`unitId`). If both are null, it is about the whole round.
+ */
 export type AppraisalOpinionTable = Recorded & {
   id: string
   roundId: string

@@ -56,7 +56,10 @@ export function cascadeIndicatorRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-/** Loads the indicator identified in the URL, and the lower-level drafts that the user may edit. */
+/**
+ * Loads the indicator in the URL, and the agreements to which it can be cascaded. These are the same year's lower-level
+ * draft agreements that the user may edit.
+ */
 async function readIndicator(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller
   const indicator = await findVisibleIndicator(deps.db, ability, idParam(ctx))

@@ -183,7 +183,10 @@ function coverageSheet(
   }
 }
 
-/** Registers the page that shows to whom each provincial indicator is cascaded. */
+/**
+ * Registers the page that shows which lower-level agreements have taken on each of the province's performance
+ * indicators.
+ */
 export function cascadeCoverageRoutes(router: Routes, deps: Deps): void {
   listRoutes(router, deps, {
     path: coveragePath,

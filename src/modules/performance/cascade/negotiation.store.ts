@@ -31,7 +31,10 @@ async function loadProposedTerms(db: Reader, id: string): Promise<ProposedAgreem
   return {agreement: {...agreement, scale, periods: JSON.stringify(periods)}, indicators}
 }
 
-/** Reads where an agreement differs from the indicators that were cascaded to it. */
+/**
+ * A higher-level performance agreement can pass indicators down to this one. Lists where this agreement's proposed
+ * terms differ from what was passed down.
+ */
 export async function loadCascadeDeviations(db: Reader, id: string, t: Translate): Promise<CascadeDeviation[]> {
   const offer = await loadProposedTerms(db, id)
   if (!offer) return []

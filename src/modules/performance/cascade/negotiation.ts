@@ -1,4 +1,5 @@
-// Compares the terms that a higher agreement asked of a lower one with the terms that the lower one offers.
+// A performance agreement can pass an indicator down to a subordinate's agreement, with a requested weight and targets.
+// This file finds where the subordinate's proposed terms differ from that request.
 import type {Translate} from '#core'
 import {parseAgreementPeriods} from '../agreement/agreement.ts'
 import {formatIndicatorTargets} from '../agreement/change.ts'
@@ -15,15 +16,16 @@ import {convertTargetsToScale} from '../indicator/score.ts'
 import type {AgreementTable, IndicatorTable} from '../tables.ts'
 
 /**
- * An indicator cascaded from a higher agreement. `askedWeight` is the weight requested for it, or null if the link was
- * copied from last year.
+ * An indicator that a higher-level performance agreement passes down to a lower one. `askedWeight` is the weight that
+ * the lower agreement is asked to give it. It is null if the assignment was copied from last year.
  */
 type CascadedIndicator = IndicatorTable & {scale: AgreementScale; askedWeight: number | null}
 
 export type ProposedAgreementTerms = {agreement: AgreementTable; indicators: readonly IndicatorTable[]}
 
 /**
- * A term in which an agreement differs from a cascaded indicator. `isEasier` is true if the offered targets give a
+ * One difference between an indicator as a higher-level agreement assigned it (`asked`) and as this agreement proposes
+ * it (`offered`). `term` names what differs, such as the targets. `isEasier` means that the proposed targets give a
  * higher score for the same result.
  */
 export type CascadeDeviation = {name: string; term: string; asked: string; offered: string; isEasier: boolean}
@@ -56,8 +58,8 @@ function compareTargets(
   if (cascaded.direction !== 'yes-no' && parseYearlyTargets(cascaded).length === 0) return []
   const year = compare(fullYearPeriod)
   const periods = parseAgreementPeriods(agreement).filter((period) => period < fullYearPeriod)
-  // Omit a reporting period whose requested and offered targets both equal the annual ones, because its row would only
-  // repeat the annual comparison.
+  // Each row compares the requested target with the offered one, first for the full year and then for each reporting
+  // period. Omit a period whose row would only repeat the full-year values.
   return [year, ...periods.map(compare).filter((term) => term.asked !== year.asked || term.offered !== year.offered)]
 }
 
@@ -84,8 +86,8 @@ function compareTerms(
 }
 
 /**
- * Lists every term in which an agreement differs from its cascaded indicators, and every cascaded indicator that it
- * omits.
+ * Compares a proposed performance agreement with the indicators assigned to it from a higher agreement. Lists each
+ * detail that differs, and each assigned indicator that is left out.
  */
 export const listCascadeDeviations = (
   cascaded: readonly CascadedIndicator[],

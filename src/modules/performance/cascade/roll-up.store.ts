@@ -6,8 +6,8 @@ import type {IndicatorTable} from '../tables.ts'
 import {type CascadedResult, filterHighestLevelResults} from './roll-up.ts'
 
 /**
- * Returns a result's figures when HR's assessed value replaces the reported value. The denominator is kept and the
- * numerator is recalculated.
+ * HR can override the value that an agency reported for an indicator. If the indicator is a ratio, this keeps the
+ * reported denominator and recalculates the numerator to match HR's value.
  */
 function assessedFigures(
   value: number,

@@ -8,8 +8,8 @@ import type {AgreementTable, IndicatorResultTable, IndicatorTable, RollUpMethod}
 export const rollUpMethods = ['sum', 'mean', 'weighted'] as const satisfies RollUpMethod[]
 
 /**
- * A cascaded indicator of a lower agreement with its result. The figures are null until that agreement's report for the
- * period is submitted.
+ * An indicator passed down to a lower-level performance agreement, such as from the province to an agency, with the
+ * result reported there. The figures are null until that agreement's report for the period is submitted.
  */
 export type CascadedResult = ResultFigures &
   Pick<IndicatorTable, 'id' | 'weight' | 'measure' | 'direction'> &
@@ -36,8 +36,9 @@ const withValue = (indicator: IndicatorTable, carriers: readonly CascadedResult[
   carriers.filter((carrier) => carrier.value !== null && hasSameUnitOfMeasure(indicator, carrier))
 
 /**
- * Returns true if a result has no numerator and denominator, although the agreed roll-up sums fractions. Such a result
- * is left out of the sum.
+ * Some indicators combine the results below them by summing their numerators and denominators. Returns true if a result
+ * for such an indicator gives only a value, for example 80 % instead of 40 out of 50. That result is left out of the
+ * sum.
  */
 export const lacksNumeratorAndDenominator = (
   indicator: IndicatorTable,
@@ -45,7 +46,10 @@ export const lacksNumeratorAndDenominator = (
 ): boolean =>
   indicator.rollUp === 'sum' && parseIndicatorFraction(indicator) !== null && value !== null && denominator === null
 
-/** Lists the cascaded results whose values can be rolled up. A missing value is omitted rather than counted as zero. */
+/**
+ * Lists the results from lower-level agreements that can be combined into this indicator's result. A result without a
+ * value is left out, not counted as zero.
+ */
 export const listCombinableResults = (
   indicator: IndicatorTable,
   carriers: readonly CascadedResult[],
@@ -60,8 +64,9 @@ const getValue = ({value}: CascadedResult): bigint => BigInt(value ?? 0)
 const valueOnlyFigures = (value: number): ResultFigures => ({value, numerator: null, denominator: null})
 
 /**
- * Sums cascaded results, adding numerators and denominators for a fraction. Returns null for percentages that lack
- * those parts.
+ * Adds up the results that subordinate agreements report for an indicator. For a fraction, the numerators and the
+ * denominators are summed separately. Returns null for a percentage without a numerator and denominator, because
+ * percentages cannot be added.
  */
 function sumResults(indicator: IndicatorTable, rows: readonly CascadedResult[]): ResultFigures | null {
   const fraction = parseIndicatorFraction(indicator)
@@ -73,8 +78,8 @@ function sumResults(indicator: IndicatorTable, rows: readonly CascadedResult[]):
 }
 
 /**
- * Calculates the result of each applicable roll-up method. `weighted` uses the indicator's weight in each lower
- * agreement.
+ * Combines the results from lower-level performance agreements in each possible way: sum, mean and weighted mean. The
+ * weighted mean uses the weight that the indicator has in each of those agreements.
  */
 export function calculateRollUps(indicator: IndicatorTable, carriers: readonly CascadedResult[]): RollUpResult[] {
   const rows = listCombinableResults(indicator, carriers)
@@ -107,16 +112,17 @@ export const calculateRollUpByMethod = (
 ) => calculateRollUps(indicator, carriers).find(({rollUp}) => rollUp === method)
 
 /**
- * Lists the results of lower-level agreements that are missing from the parent indicator's result. A result is missing
- * if it could not be included in the combined figure, or if the value entered for the parent is not the sum, mean or
- * weighted mean of the lower-level results.
+ * A parent indicator's result should combine the results reported under lower-level agreements. This lists the
+ * lower-level results that it leaves out. Either they could not be combined, or the parent's value was entered by hand
+ * and is not their sum, mean or weighted mean.
  */
 export function listResultsMissingFromRollUp(
   indicator: IndicatorTable,
   result: Pick<IndicatorResultTable, 'value' | 'rollUp'>,
   carriers: readonly CascadedResult[],
 ): CascadedResult[] {
-  // Results of groups and individuals count only if the signed agreement specifies a roll-up.
+  // Agencies' results are always compared. Results of work groups and individuals are compared only if the signed
+  // agreement says to calculate this indicator from lower-level results.
   const rows = withValue(indicator, carriers).filter(({level}) => indicator.rollUp || level === 'agency')
   const isSame = ({value}: ResultFigures) => value === result.value
   if (result.rollUp || calculateRollUps(indicator, rows).some(isSame))

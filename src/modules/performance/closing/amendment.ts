@@ -11,7 +11,7 @@ import {type AgencyResultNotice, readClosingNotice} from './closing.ts'
 type PrintedScore = {agreementId: string; name: string; score: string | null}
 export type ApprovedYearEndScores = {approvedOn: Day; scores: PrintedScore[]}
 
-/** Reads the scores that were frozen with an approved request. */
+/** Loads the agencies' year-end scores from the snapshot stored with the approved request `decisionId`. */
 export async function readApprovedYearEndScores(
   db: Reader,
   decisionId: string,

@@ -64,7 +64,10 @@ export const closingRoutes: PageRouteRegistrar = (router, deps) => {
   })
 }
 
-/** Prints the signed notice for whoever may read the agreement, or a draft until the closing sheet is signed. */
+/**
+ * Shows the printable notice of an agency's year-end result to any user who may read its performance agreement. The
+ * notice is shown as a draft until the year-end score sheet is signed.
+ */
 async function showNotice(ctx: Ctx, deps: Deps): Promise<void> {
   const {id, level, unitName} = await loadRequestedAgreement(ctx, deps)
   const read = await loadAgreementScoringData(deps.db, ctx.state.caller.ability, {ids: [id]})

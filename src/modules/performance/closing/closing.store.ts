@@ -18,7 +18,10 @@ export const findClosing = (db: Reader, key: YearEndClosingKey | {id: string}) =
 export const readClosingRequests = (db: Reader, closingId: string) =>
   readDocumentApprovalRequests(db, closingSubject, closingId)
 
-/** Reads the scores of these agreements from the latest approved edition of their year's closing sheet. */
+/**
+ * Loads the final scores of the given performance agreements. They come from the most recently approved version of the
+ * year-end score sheet.
+ */
 export async function readFinalScores(
   db: Reader,
   agreements: readonly Pick<AgreementTable, 'id' | 'level'>[],
@@ -65,8 +68,8 @@ export const listRecentResultNotices = (db: Reader, ability: Ability, since: Day
   noticesSince(db, {rows: visible(ability, 'report', 'Agreement', 'agreement'), since})
 
 /**
- * Returns the address of a year's closing sheet for a reader who may propose it. Other readers get the address of its
- * approved request if they may read that request, and otherwise null.
+ * Returns the URL of the sheet that closes a fiscal year's performance agreements, if the user may submit it for
+ * approval. Other users get the URL of its approved request if they may read that, and otherwise null.
  */
 export async function findAgreementClosingUrl(
   db: Reader,

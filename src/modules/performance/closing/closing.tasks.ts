@@ -11,8 +11,8 @@ import {closingPath, closingSubject, newClosingPath, resultNoticePath, type Year
 const noticeDays = 60
 
 /**
- * Returns HR's task to submit the closing sheet once an agency has reported on the whole year, or to amend it once a
- * score differs from the approved score.
+ * Returns HR's tasks for the closing sheet, which lists the agencies' final scores for the year. HR must submit the
+ * sheet once an agency has reported on the whole year. HR must amend it if a score later differs from the approved one.
  */
 const readSheetTasks = cached(async (db: Reader, key: YearEndClosingKey): Promise<Task[]> => {
   const closing = await findClosing(db, key)

@@ -31,7 +31,10 @@ const thai = translator('th')
 
 type AgencyScore = ScoredAgreement & {name: string}
 
-/** Reads the agencies' agreements of the year with their scores. `unsigned` names those that cannot be scored. */
+/**
+ * Loads and scores the agencies' signed performance agreements for a fiscal year. `unsigned` lists the names of
+ * agencies whose agreement is not signed and so cannot be scored.
+ */
 export async function readAgencyScores(db: Reader, {unitId, fiscalYear}: YearEndClosingKey) {
   const rows = await selectAgreementsWithUnitName(db)
     .where('unit.provinceId', '=', unitId)
@@ -52,7 +55,9 @@ export async function readAgencyScores(db: Reader, {unitId, fiscalYear}: YearEnd
   }
 }
 
-/** Says what a score lacks: the year's last report, or the results of some indicators. */
+/**
+ * Explains why an agency's yearly score is incomplete: its final report is missing, or some indicators have no result.
+ */
 function describeGaps({agreement, period, reported}: AgencyScore, t: Translate): string[] {
   if (period === null) return [t('agreementClosing.gap.noReport')]
   return [
@@ -152,8 +157,8 @@ export const buildClosingRequest: ApprovalKind['draw'] = async (db, id, frozenNa
   const province = freezeName(unitId, (await loadUnitDirectoryOnDate(db)).get(unitId)?.name ?? '')
   const {agencies} = await readAgencyScores(db, closing)
   const {approved} = await readClosingRequests(db, id)
-  // An amendment names the approval that it replaces, and that reference is stored on submission. Older requests were
-  // stored without the reference, and it must not be added to their text now.
+  // An amended score sheet cites the approval that it replaces, and the citation is saved when the sheet is submitted.
+  // Older approval requests have no citation. Do not add one to them, because that would change their text.
   const replaced = frozenNames?.amendment === undefined ? approved[0] : undefined
   const previousId = freezeName('amends', replaced?.id ?? '')
   const previous = previousId
@@ -173,8 +178,8 @@ export const buildClosingRequest: ApprovalKind['draw'] = async (db, id, frozenNa
     ),
     optional: {จังหวัด: province, ปีงบประมาณ: String(fiscalYear), จำนวนหน่วยงาน: String(agencies.length)},
   })
-  // The amendment number is the count of earlier approvals. It is stored on submission, because the count rises once
-  // this request is itself approved.
+  // The amendment number is how many times the score sheet has been approved before. It is saved with the request,
+  // because counting again after this request's own approval would give one too many.
   const amendment = freezeName('amendment', String(approved.length))
   const title = appendAmendmentNumberToTitle(formatAgreementClosingTitle(closing), amendment)
   return {unitId, unitName: province, title, amount: null, names, ...body}

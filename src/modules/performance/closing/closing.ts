@@ -1,5 +1,5 @@
-// The closing sheet of a fiscal year, on which the governor approves the final score of every agency.
-// The row only identifies the sheet. Its approval requests hold the texts, states, dates and signatures.
+// The closing sheet lists every agency's final performance score for a fiscal year, for the governor to approve. Its
+// database row only identifies it. The text, status, dates and signatures are stored with its approval requests.
 
 import {z} from 'zod'
 import {buildNameLookup, entity, translator} from '#core'
@@ -55,7 +55,8 @@ export const agreementClosings = entity('agreementClosing', {
     messages: 'agreementClosing',
     href: closingPath,
     abilities({allow, provinces}) {
-      // The sheet lists all agencies, so it needs a role over the whole province.
+      // The year-end score sheet lists every agency, so only HR staff whose role covers the whole province may read or
+      // submit it.
       const ownProvince = {unitId: {$in: provinces('hr-head', 'hr-officer')}}
       allow(['read', 'propose'], closingSubject, ownProvince)
       allow(approvalSubmitterPermissions, 'Decision', {...ownProvince, matter: agreementClosingApprovalKindName})

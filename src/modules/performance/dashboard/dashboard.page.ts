@@ -234,7 +234,8 @@ function buildTiles(chosen: ScoredAgreement, scored: readonly ScoredAgreement[],
     scored.map((each) => each.agreement),
   )
   const uncarried = covered.filter(({reach}) => reach === null).length
-  // A count of zero is shown as good only if there was data to count (`isKnown`).
+  // Builds a dashboard tile that counts problems. Zero is styled as good only if there was data to check (`isKnown`),
+  // and as neutral otherwise.
   const count = (key: string, value: number, isKnown: boolean, note: string | null, href: string) => ({
     label: t(`dashboard.tile.${key}`),
     value: String(value),

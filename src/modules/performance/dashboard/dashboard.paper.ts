@@ -43,7 +43,8 @@ export function dashboardSheet(
   const {t, year} = reader
   const title = `${t('dashboard.title')} ${year}`
   const of = (key: string) => t(`dashboard.${key}`)
-  // The targets and the four columns before them are those that an import of indicators needs.
+  // The export has one target column for each level of the scoring scale. The targets and the four columns before them
+  // are included so that the workbook can be used to import indicators.
   const points = [...new Set(scored.flatMap(({agreement}) => levelPointsByScale[agreement.scale]))].sort(
     (a, b) => a - b,
   )

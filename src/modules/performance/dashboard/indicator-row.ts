@@ -56,8 +56,8 @@ const describeOverdueWeakness = ({standing, weakness}: MeasuredIndicator, t: Tra
   standing === 'awaited' && weakness ? t('dashboard.lastResult', {standing: t(`dashboard.standing.${weakness}`)}) : null
 
 /**
- * Formats an indicator's status with the messages under `dashboard.standing` or `dashboard.why`, and adds the weak last
- * result of an overdue indicator.
+ * Formats an indicator's status, using the messages under `dashboard.standing` or `dashboard.why`. If its report is
+ * overdue and its last reported result was poor, the text mentions that too.
  */
 export const formatIndicatorStatus = (
   measured: MeasuredIndicator,
@@ -109,8 +109,8 @@ export const listScoreCaveats = (scored: ScoredAgreement, t: Translate): string[
 ]
 
 /**
- * Describes which report a score comes from, whether HR has verified it, and any caveats. Returns null if there is
- * nothing to describe.
+ * Builds the note that accompanies a performance agreement's score. It says which period's report the score comes from
+ * and whether HR has verified it, followed by any caveats. Returns null if there is nothing to say.
  */
 export function describeScoreSource(scored: ScoredAgreement, t: Translate): string | null {
   const {scorePeriod: period, verification, outdated} = scored

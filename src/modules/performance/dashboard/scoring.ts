@@ -13,8 +13,8 @@ import {getReportVerificationState, type VerificationState} from '../report/repo
 import type {AgreementScoringData, DashboardAgreementRow, DashboardIndicatorRow, YearResult} from './year.store.ts'
 
 /**
- * An indicator's status. `coming` means that no period has ended or its result is not due yet; `awaited` that the
- * latest ended period has no result.
+ * An indicator's status on the dashboard. `coming` means that no result is expected yet, because no reporting period
+ * has ended or the result is not due. `awaited` means that the result for the most recently ended period is missing.
  */
 export type IndicatorStatus = 'full' | 'on-way' | 'behind' | 'no-data' | 'awaited' | 'coming'
 
@@ -24,7 +24,10 @@ export type IndicatorTrend = 'better' | 'worse' | 'same'
 export const getReportingPeriodEnd = (fiscalYear: number, months: number): Day =>
   addDays(addMonths(fiscalYearStart(fiscalYear), months), -1)
 
-/** The latest period that has ended, in months; null if none has. */
+/**
+ * Returns the latest reporting period that has ended, or null if none has. A period is given as its length: 6 means the
+ * first six months of the fiscal year.
+ */
 export const findLatestEndedPeriod = (periods: readonly number[], fiscalYear: number, today: Day): number | null =>
   periods.findLast((months) => getReportingPeriodEnd(fiscalYear, months) < today) ?? null
 
@@ -53,8 +56,8 @@ export function getIndicatorStatus(
 type Weakness = 'behind' | 'no-data'
 
 /**
- * Returns whether the latest result is behind target or has no data, even if a later result is overdue. Returns null if
- * neither applies.
+ * Returns 'behind' if an indicator's latest result is behind target, 'no-data' if it has no value, and otherwise null.
+ * Whether a newer result is overdue makes no difference.
  */
 function findWeakness(results: readonly YearResult[], scale: AgreementScale): Weakness | null {
   const standing = getIndicatorStatus(results, null, scale)
@@ -71,7 +74,10 @@ export type MeasuredIndicator = {
   indicator: DashboardIndicatorRow
   results: readonly YearResult[]
   standing: IndicatorStatus
-  /** The latest ended period, in months, to which the status refers. */
+  /**
+   * The latest reporting period that has ended, such as 6 for the first six months, or null if none has. `standing`
+   * refers to this period.
+   */
   ended: number | null
   weakness: Weakness | null
   trend: IndicatorTrend | null
@@ -86,7 +92,10 @@ export type ScoredAgreement = {
   agreement: DashboardAgreementRow
   ended: number | null
   measured: MeasuredIndicator[]
-  /** The score that every page shows: that of the signed closing sheet, or else `calculatedScore`. */
+  /**
+   * The agreement's score as shown on all pages. It comes from the year-end score sheet once that is signed, and from
+   * `calculatedScore` until then.
+   */
   score: number | null
   /**
    * The score calculated from the latest submitted results against the current targets. Where HR has assessed a
@@ -94,14 +103,19 @@ export type ScoredAgreement = {
    */
   calculatedScore: number | null
   final: FinalScore | null
-  /** Whether the records now give another score than the signed closing sheet. */
+  /**
+   * Whether the score calculated from today's records differs from the score that was signed when the agreement was
+   * closed.
+   */
   isChangedSinceClosing: boolean
   /**
    * The reporting period, in months, that is displayed beside `score`. It is null if the approved year-end score
    * differs from the score calculated from the latest report.
    */
   scorePeriod: number | null
-  /** The latest period whose report was sent, in months. */
+  /**
+   * The latest reporting period with a submitted report. For example, 6 means the first six months of the fiscal year.
+   */
   period: number | null
   verification: VerificationState
   outdated: OutdatedReport | null

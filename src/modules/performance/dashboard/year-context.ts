@@ -1,4 +1,5 @@
-// What the pages about a year's agreements read from a request: the year, the reader, and the names of units.
+// Loads the request context shared by the pages on one year's performance agreements: the fiscal year, the current user
+// and a lookup for unit names.
 
 import {canSome, type Deps} from '#core'
 import {notFound} from '#lib'
@@ -42,7 +43,10 @@ const tabPaths = {
 } as const
 type TabName = keyof typeof tabPaths
 
-/** The tabs between the pages of a year. Readers without a role see only the list and their own indicators. */
+/**
+ * Builds the tabs for the pages about one year's performance agreements. A user without any role gets only two: the
+ * list of agreements and their own indicators.
+ */
 export function buildAgreementYearTabs(
   current: TabName,
   {actor, year, t}: Pick<AgreementYearContext, 'actor' | 'year' | 't'>,

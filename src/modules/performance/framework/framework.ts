@@ -1,5 +1,5 @@
-// The frameworks of performance agreements as dated data, with their periods, scale and receiver. To add one, add it to
-// the table.
+// A framework is a scheme for performance agreements. It sets their reporting periods, scoring scale and receiving
+// party, in dated versions. To add a framework, add an entry to the data that this file imports as `table`.
 import table from '#rules/parameters/agreement-frameworks.json' with {type: 'json'}
 import {type Day, fiscalYearEnd, fiscalYearStart, type Lang} from '#thai'
 
@@ -14,14 +14,15 @@ export type AgreementScale = (typeof scoringScales)[number]
 export const reportingPeriodMonths = [3, 6, 9, 12] as const
 
 /**
- * The receiving party of an agreement. `outside` is a party that does not use Mukda, and `head` is the head of the
- * agency.
+ * The party to whom a performance agreement's targets are promised. `side` is the governor, the head of the agency
+ * (`head`), or someone who does not use Mukda (`outside`).
  */
 type Receiver = {side: 'outside' | 'governor' | 'head'; post: string}
 
 /**
- * A framework's scale, periods and receiving party for a range of dates. Agreements may deviate from them if the
- * citation's `certainty` is `doubtful`.
+ * The terms that a framework sets for performance agreements between `from` and `to`: the scoring scale, the reporting
+ * periods and the receiving party. An agreement may use other terms if the legal source is uncertain
+ * (`citation.certainty` is `doubtful`).
  */
 export type FrameworkVersion = {
   from: Day
@@ -60,8 +61,8 @@ export function getFrameworkVersion(framework: string, fiscalYear: number, on?: 
 type AgreedTerms = {framework: string; fiscalYear: number; scale: AgreementScale; periods: readonly number[]}
 
 /**
- * Returns the framework version that came into force during the year if the agreement's scale or periods still differ
- * from it, and otherwise null.
+ * A performance framework's rules can change during a fiscal year. This returns the new version if the agreement does
+ * not yet use its scoring scale and reporting periods. Otherwise it returns null.
  */
 export function findUnadoptedFrameworkVersion(
   {framework, fiscalYear, scale, periods}: AgreedTerms,

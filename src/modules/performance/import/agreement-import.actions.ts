@@ -115,8 +115,8 @@ export async function buildAgreementImportTarget(
 }
 
 /**
- * Removes the rows that belong to other agreements or periods. A file with the indicators of just one agreement can be
- * imported into any draft.
+ * Removes the imported rows that belong to another agreement or reporting period. A file that lists the indicators of
+ * only one agreement is not filtered, so that they can be imported into any draft.
  */
 async function filterRowsForAgreement(
   db: Reader,
@@ -161,7 +161,10 @@ async function parseIndicatorImport(tx: Tx, id: string, table: ParsedTable): Pro
   return {kind: 'indicators', scale, rows}
 }
 
-/** Finds the owners of all indicators by name. */
+/**
+ * An imported row gives only the name of the person responsible for its indicator. Looks up the official with that name
+ * for each row.
+ */
 async function resolveOwners(
   tx: Tx,
   {unitId, fiscalYear}: AgreementTable,
@@ -178,8 +181,8 @@ async function resolveOwners(
     const name = row.input?.owner
     if (!row.input || !name) return row
     const namesakes = called.get(name) ?? []
-    // An exported workbook has only the owner's name, so among namesakes prefer the official who already owned this
-    // indicator.
+    // An exported workbook identifies an indicator's owner only by name. If several officials have that name, prefer
+    // the one who already owned this indicator.
     const earlier = namesakes.filter(({id}) => known.has(id + normaliseImportText(row.name)))
     const found = earlier.length > 0 ? earlier : namesakes
     if (found.length > 0 && found.every(({id}) => gone.has(id)))

@@ -1,5 +1,5 @@
-// A workbook with the indicators of a draft or the results of a period. It is read, checked and then applied as a
-// whole.
+// Paths and types for importing a workbook into a performance agreement. The workbook holds either a draft agreement's
+// indicators or one period's results. It is parsed, validated and then applied as a whole.
 
 import {readJson} from '#lib'
 import {agreementPath} from '../agreement/agreement.ts'

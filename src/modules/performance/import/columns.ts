@@ -136,7 +136,10 @@ const dashboardColumn = (field: string, key: string, ...also: string[]): Agreeme
   width: 40,
 })
 
-/** The last column of the template for results. It lets the import notice the template of another agency. */
+/**
+ * The agency column, which comes last in the spreadsheet template for results. It lets the import detect that a user
+ * uploaded another agency's file.
+ */
 export const importAgencyColumn = dashboardColumn('maker', 'dashboard.agency.title')
 
 /** The columns of the dashboard's yearly export that identify each row's agency, framework and period. */

@@ -16,7 +16,10 @@ export type AgreementImportRow<Input> = {
   problems: ColumnProblem[]
   emptied?: string[]
   doubts?: Message[]
-  /** The result that was read and the stored result, for the preview. */
+  /**
+   * The indicator's result in the uploaded row (`value`) and its currently stored result (`before`), for the import
+   * preview.
+   */
   figures?: Pick<IndicatorTable, 'direction'> & {value: number | null; before: number | null}
 } & ({outcome: 'new' | 'changed' | 'same'; input: Input} | {outcome: 'refused' | 'empty'; input: null})
 

@@ -11,8 +11,8 @@ import {calculateIndicatorScore} from './score.ts'
 type Assessment = {value: number | null; reason: string; version: number}
 
 /**
- * Stores the value that HR accepts beside the value that a sent report gives. An empty value, or the reported value,
- * withdraws the assessment.
+ * Records the value that HR accepts for an indicator when it differs from the reported value. Both values are kept.
+ * Entering nothing, or the reported value, removes HR's value.
  * @throws Refusal not-found, forbidden; conflict if the report was not sent or the result is not due
  */
 export async function assessIndicatorResult(

@@ -12,7 +12,10 @@ export type ResultFigures = Pick<IndicatorResultTable, 'value' | 'numerator' | '
 /** The figures entered in a form. A field that could not be parsed is undefined. */
 type EnteredFigures = {[Name in keyof ResultFigures]?: ResultFigures[Name] | undefined}
 
-/** The value of the fraction if both its parts were typed, else the value that was typed. */
+/**
+ * Calculates an indicator's result from the numerator and denominator, if the user entered both. Otherwise returns the
+ * directly entered value.
+ */
 export function calculateResultValue(
   indicator: IndicatorTable,
   {value, numerator, denominator}: EnteredFigures,
@@ -35,14 +38,15 @@ export function validateResultFigures(indicator: IndicatorTable, input: EnteredF
 }
 
 /**
- * Converts a stored result to form values. A value calculated from its numerator and denominator is left empty, so that
- * they can be corrected.
+ * Converts a stored indicator result to form values. If the value was calculated from a numerator and a denominator,
+ * only those two are filled in. The user can then correct them without contradicting the old value.
  */
 export function resultToFormValues(indicator: IndicatorTable, result: ResultFigures | undefined) {
   const {value = null, numerator = null, denominator = null} = result ?? {}
   if (value === null) return {value, numerator: null, denominator: null}
   if (indicator.direction === 'yes-no') return {value: value > 0 ? 'yes' : 'no'}
-  // Check that the parts still give the stored value, because a signed change may have altered the formula.
+  // Show the numerator and denominator only if they still produce the stored value. The indicator's formula may since
+  // have been altered by a signed change to the agreement.
   if (numerator !== null && denominator !== null && calculateResultValue(indicator, {numerator, denominator}) === value)
     return {value: null, numerator: formatIndicatorNumber(numerator), denominator: formatIndicatorNumber(denominator)}
   return {value: formatIndicatorNumber(value), numerator: null, denominator: null}
@@ -86,8 +90,8 @@ function findUnexpectedDecreases(
     [findPreviousResult(results, indicator.id, entered.period), entered],
     [entered, next],
   ].flatMap(([from, to]) => {
-    // Compare numerators where possible. A fraction can fall because its denominator grew, but the numerator's count
-    // cannot.
+    // To detect a result that fell between two periods, compare the numerators if both have one. A ratio can
+    // legitimately fall, as from 5/10 to 6/20, but the running count in the numerator cannot.
     const part = from?.numerator != null && to?.numerator != null ? 'numerator' : 'value'
     const before = from?.[part] ?? Number.NaN
     const after = to?.[part] ?? Number.NaN
@@ -99,7 +103,10 @@ function findUnexpectedDecreases(
   })
 }
 
-/** The smallest factor by which a misplaced decimal point changes a value. */
+/**
+ * A result that is off by this factor or more may be a typing error, because a misplaced decimal point changes a value
+ * at least tenfold.
+ */
 const typoFactor = 10
 
 /**

@@ -140,7 +140,10 @@ export async function setIndicatorMeasurement(
   await saveChanged(tx, draft, row, buildMeasurementColumns(input))
 }
 
-/** Sets only a draft indicator's roll-up method, which the user chooses when cascading the indicator. */
+/**
+ * Sets how lower-level results are combined into a draft indicator: by sum, mean or weighted mean. The user chooses
+ * this when passing the indicator down to other agreements. No other field changes.
+ */
 export const setIndicatorRollUpMethod = (tx: Tx, row: IndicatorTable, rollUp: RollUpMethod) =>
   updateDraftIndicator(tx, row, {rollUp})
 
@@ -253,8 +256,8 @@ export function validateWeightsTotal(rows: readonly Pick<IndicatorTable, 'id'>[]
 }
 
 /**
- * The editable terms of a new agreement, or of a change to a signed agreement. The signed indicators stay unchanged
- * until both parties sign the change. `agreement` carries the draft's scale and periods.
+ * A draft of a new performance agreement, or of a change to a signed one. Editing a change does not affect the signed
+ * indicators until both parties sign it. `agreement` holds the draft's scoring scale and reporting periods.
  */
 export type AgreementDraft = {
   agreement: AgreementTable

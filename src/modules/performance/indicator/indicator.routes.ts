@@ -144,7 +144,8 @@ export function indicatorRoutes(router: Routes, deps: Deps): void {
     adapt: ({draft}) => ({weights: weightRows(draft.indicators)}),
     values: ({draft}) =>
       Object.fromEntries(draft.indicators.map(({id, weight}) => [`weight-${id}`, formatWeight(weight)])),
-    // Like a record's version, the concurrency token is refreshed when the form is redisplayed after an error.
+    // The hidden field `seen` detects whether someone else has changed the weights meanwhile. Like a record's version,
+    // it is refreshed when the form is shown again after an error.
     page: ({draft}) => ({hidden: [{name: 'seen', value: buildWeightsVersionToken(draft.indicators)}]}),
     check({weights = []}, {draft}) {
       const problem =

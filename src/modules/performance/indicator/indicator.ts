@@ -81,8 +81,8 @@ const periodTargetsFit = (row: IndicatorTable, scale: AgreementScale): boolean =
   )
 
 /**
- * Validates that a percentage indicator that is rolled up by sum has a numerator and a denominator, without which
- * percentages cannot be added.
+ * Percentages cannot simply be added. So if a percentage indicator sums the results of subordinate agreements, this
+ * checks that it defines a numerator and a denominator.
  */
 export const validateSumRollUp = (row: IndicatorTable, field: string): Problem[] =>
   row.rollUp === 'sum' && row.direction !== 'yes-no' && isPercentageIndicator(row) && row.fraction === null

@@ -11,7 +11,10 @@ import {targetFieldNames, validateIndicatorTargets} from './indicator.ts'
 import {fractionMultipliers, parseIndicatorFraction, parsePeriodTargets, serialisePeriodTargets} from './measurement.ts'
 import {levelPointsByScale} from './score.ts'
 
-/** A row's key is the months of a period and the level, as in `6-1`. */
+/**
+ * Builds the form key of one target from the period's length in months and the zero-based score level. For example,
+ * `6-1` is the first level of the six-month period.
+ */
 const buildRowKey = (period: number | string, level: number): string => `${period}-${level + 1}`
 
 export const getPeriodTargetFieldName = (period: number | string, level: number): string =>

@@ -1,4 +1,4 @@
-// How an indicator is measured in each period: the targets that hold then, and the fraction that gives its result.
+// Calculates an indicator's targets for each reporting period, and its result from a numerator and a denominator.
 import type {Translate} from '#core'
 import {readJson} from '#lib'
 import {divideBigIntRounded, formatIndicatorNumber, indicatorValueScale, multiplyDivideRounded} from '../decimal.ts'
@@ -113,15 +113,15 @@ export function describeIndicatorFormula(row: Pick<IndicatorTable, 'direction' |
 }
 
 /**
- * Describes how an indicator's result is rolled up from lower agreements. Returns an empty string if it is not rolled
- * up.
+ * Describes how an indicator's result is calculated from the results in lower-level performance agreements. Returns an
+ * empty string if the result is not calculated that way.
  */
 export const describeRollUpMethod = ({direction, rollUp}: IndicatorTable, t: Translate): string =>
   rollUp === null || direction === 'yes-no' ? '' : t(`agreement.rolledUp.${rollUp}`)
 
 /**
- * Returns a note that a result was entered by hand although the agreement specifies a roll-up, or otherwise an empty
- * string.
+ * An agreement can say that an indicator's result is calculated from subordinate agreements. Returns a note if such a
+ * result was typed in instead, and otherwise an empty string.
  */
 export const formatManualEntryNote = (
   row: IndicatorTable,

@@ -68,8 +68,8 @@ export async function recordIndicatorResult(
   // marked as not due yet.
   const assessment = input.notDue ? {assessedValue: null, assessedScore: null, assessmentReason: null} : {}
   const result = {indicatorId, agreementId, period, value, numerator, denominator, rollUp, score, note, ...assessment}
-  // Always include `score` in the event. The history page uses that field to recognise events whose note must be hidden
-  // from users who may not see draft results.
+  // Always include `score` in the event, even if it is unchanged. The history page recognises events about results by
+  // that field. It then hides their note from users who may not see draft results.
   const after = {
     indicator: indicator.name,
     period,

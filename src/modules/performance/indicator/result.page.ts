@@ -74,7 +74,10 @@ export const formatResultWithUnit = (
   return t('agreement.valueOf', {value: formatIndicatorNumber(value), measure})
 }
 
-/** HR's assessment as it is shown beside the reported result; null if HR has accepted that result. */
+/**
+ * HR may replace an indicator's reported result with its own figure. This builds that figure, its score and HR's reason
+ * for display. Returns null if HR has not replaced the result.
+ */
 export function buildResultAssessmentView(
   indicator: IndicatorTable,
   result: IndicatorResultTable | null | undefined,
@@ -86,7 +89,8 @@ export function buildResultAssessmentView(
 }
 
 /**
- * Describes how a result was calculated, such as `206 ÷ 250`, and how it differs from the results of lower agreements.
+ * Describes how an indicator's result was calculated, such as `206 ÷ 250`. Also notes where it differs from the results
+ * in subordinate performance agreements.
  */
 export function describeResultCalculation(row: IndicatorProgress, t: PageViewerContext['t']): string | null {
   if (!row.result) return null

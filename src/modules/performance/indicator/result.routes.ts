@@ -52,8 +52,9 @@ export function indicatorResultRoutes(router: Routes, deps: Deps): void {
       const result = results.find((row) => row.period === period)
       const {rows} = await loadResultGrid(deps.db, agreement, Number.isInteger(period) ? period : 0)
       const mayWait = rows.some((row) => row.indicator.id === indicator.id && row.mayWait && !isRollUpMandatory(row))
-      // Include the 'not due yet' checkbox whenever it is stored or submitted, even in a period that does not allow it.
-      // Validation then rejects the checkbox; otherwise the empty result would be saved as 'no data'.
+      // Keep the 'not due yet' checkbox in the form if it was ticked, now or earlier, even when this period does not
+      // allow it. The user then gets a validation error. Without the field, the empty result would silently be saved as
+      // 'no data'.
       const hasNotDue = mayWait || result?.score === null || Boolean(ctx.state.body?.notDue)
       return {indicator, agreement, period, results, result, hasNotDue}
     },

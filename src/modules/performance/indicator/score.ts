@@ -4,7 +4,7 @@ import {hundredPercentWeight, multiplyDivideRounded, scoreUnitsPerPoint} from '.
 import type {AgreementScale} from '../framework/framework.ts'
 import type {IndicatorDirection} from '../tables.ts'
 
-/** The points of each level, the lowest first, in hundred-thousandths. */
+/** For each scoring scale, the points awarded at each target level, lowest first. One point is stored as 100,000. */
 export const levelPointsByScale: Readonly<Record<AgreementScale, readonly number[]>> = {
   '1-5': [1, 2, 3, 4, 5].map((points) => points * scoreUnitsPerPoint),
   '50-75-100': [50, 75, 100].map((points) => points * scoreUnitsPerPoint),

@@ -4,7 +4,10 @@ import {fullYearPeriod} from './measurement.ts'
 import {recordIndicatorResult} from './result.actions.ts'
 import {listYearlyScoreIndicators, type YearlyIndicatorQuery} from './yearly.store.ts'
 
-/** Records a score that another module measured as the result of the year. @returns the indicator's name */
+/**
+ * Saves a score from another module as a performance indicator's result for the full year.
+ * @returns the indicator's name
+ */
 export async function reportYearlyResult(
   tx: Tx,
   year: YearlyIndicatorQuery,

@@ -9,8 +9,8 @@ import {fullYearPeriod, parseYearlyTargets} from './measurement.ts'
 export type YearlyIndicatorQuery = {unitId: string; fiscalYear: number; above: number; most: number}
 
 /**
- * Lists the indicators in the province's agreements in force that can take a score from another module as their yearly
- * result, with their current results.
+ * Lists the performance indicators whose full-year result can be filled in with a score from another module. Only the
+ * province's agreements in force are searched. Each indicator comes with its current result.
  */
 export async function listYearlyScoreIndicators(db: Reader, {unitId, fiscalYear, above, most}: YearlyIndicatorQuery) {
   const rows = await db

@@ -96,8 +96,8 @@ export async function syncAppraisalRoundState(
 }
 
 /**
- * Completes the open rounds whose results are all released. An appraisal removed with a merged or voided personnel file
- * may have been the last pending one.
+ * Completes each open appraisal round in which all results have been released. A round can reach that point when its
+ * last pending appraisal is removed, because the personnel file was merged or voided.
  */
 export async function completeFullyReleasedRounds(tx: Tx): Promise<void> {
   for (const round of await listFullyReleasedOpenRounds(tx.db))
@@ -166,8 +166,9 @@ export async function importAppraisalScores(
 type OfficialScore = {officialId: string; score: number}
 
 /**
- * Prepares appraisal rounds to receive the scores of a list uploaded to a salary round. It locks the rounds, and
- * records scores only in those that accept them from this user now.
+ * When a list of scores is uploaded to a salary round, the scores can also be saved in the appraisal rounds. This locks
+ * those rounds and prepares the import. Rounds that the user may not edit, or that cannot take scores now, receive
+ * none.
  */
 export async function prepareRoundsForScoreImport(tx: Tx, deps: Deps, roundIds: readonly string[]) {
   const scorings: ScoreImportContext[] = []
@@ -183,8 +184,8 @@ export async function prepareRoundsForScoreImport(tx: Tx, deps: Deps, roundIds: 
   return {
     exists: scorings.length > 0,
     /**
-     * Returns true if an appraisal round will import this official's score. Returns false if the official was already
-     * given the same total in Mukda, so that the appraisal keeps its reviews and is released as usual.
+     * Whether this official's score will be imported into an appraisal round. It is not imported if the official was
+     * already appraised in Mukda with the same total. That appraisal then keeps its reviews and is released as usual.
      */
     takes(officialId: string, score: number) {
       const scoring = scoringFor(officialId)
@@ -194,8 +195,8 @@ export async function prepareRoundsForScoreImport(tx: Tx, deps: Deps, roundIds: 
     /** Returns the score in the official's appraisal, released or not, if the user may read it. */
     scoreOnForm: (officialId: string) => onForms.get(officialId) ?? null,
     /**
-     * Validates a listed rating against its score, using the bands of the official's round, or `bands` if no round
-     * accepts the official.
+     * Checks that the rating in an uploaded list matches the score beside it. The score range of each rating comes from
+     * the official's appraisal round. If no round will import this official's score, `bands` is used instead.
      */
     gradeProblem(officialId: string, ...[bands, score, written]: Parameters<typeof validateGradeMatchesScore>) {
       const scoring = scoringFor(officialId)
@@ -209,9 +210,9 @@ export async function prepareRoundsForScoreImport(tx: Tx, deps: Deps, roundIds: 
 }
 
 /**
- * Closes the segments of an appraisal that receives an imported total, keeping their indicators, levels and
- * self-assessment.
- * @returns The IDs of the segments to delete, if the appraisal was never started.
+ * When an appraisal's total score is imported, marks each of its segments (one period under one appraiser) as scored.
+ * Their indicators, levels and self-assessment are kept.
+ * @returns The IDs of the segments to delete instead, if the appraisal was never started.
  */
 async function closeShares(tx: Tx, own: readonly AppraisalSegmentTable[]): Promise<string[]> {
   if (own.every(({state}) => state === 'agreeing')) return own.map(({id}) => id)

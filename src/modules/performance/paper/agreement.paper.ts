@@ -61,8 +61,8 @@ async function withActualSigners(db: Reader, agreement: AgreementTable): Promise
 }
 
 /**
- * Returns the approval request that holds the snapshot of the agreement's clauses. Amending the indicators later does
- * not change the signed clauses.
+ * Returns the ID of the approval request that stores the agreement's text as it was submitted, or null for a draft.
+ * Later amendments to the indicators do not change that text.
  */
 async function freezingRequestId(db: Reader, {id, state, decisionId}: AgreementTable) {
   if (state === 'draft') return null

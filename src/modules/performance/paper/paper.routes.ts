@@ -38,7 +38,8 @@ export function agreementDocumentRoutes(router: Routes, deps: Deps): void {
       )
     const t = translatorFor(ctx)
     const outdated = (await listOutdatedReports(deps.db, [found.agreement])).find((each) => each.period === period)
-    // The verification note applies only to the latest version, so it is omitted when a specific version is requested.
+    // Show a warning if the report is outdated, and otherwise a note on whether HR has verified it. That note describes
+    // only the latest version, so omit it when the URL asks for a specific `edition`.
     const text = outdated
       ? formatOutdatedReportWarning(outdated, t)
       : !ctx.query.edition && formatReportVerification(report, t)

@@ -43,8 +43,9 @@ export async function loadPeriodReportAndResults(
 }
 
 /**
- * Finds the name recorded as having signed a report or change (`partId`) on paper. Pass `maker` for the responsible
- * party's signature, which only a change records separately.
+ * Finds who signed an agreement's report or amendment on paper. `partId` identifies that report or amendment. An
+ * amendment also records the signature of the party responsible for the agreement; set `side` to 'maker' to get that
+ * name.
  */
 export async function findAgreementPaperSigner(db: Reader, agreementId: string, partId: string, side?: 'maker') {
   const entry = await db

@@ -90,7 +90,8 @@ export function buildAgreementReportDocument({
   const weight = sumNotDueIndicatorWeights(rows)
   const notDue = weight > 0 ? ` ${translateToThai('agreement.report.notDue', {weight: formatWeight(weight)})}` : ''
   const {fiscalYear, scale, makerName, makerPost} = agreement
-  // An 'acting for' prefix applies only to the person who made the agreement, so it is removed for any other signer.
+  // The agreement's original signer may have had a job title such as 'acting for X'. If someone else signs this report,
+  // drop the 'acting for' part and print only X.
   const post = signer === makerName ? makerPost : makerPost.replace(/^.*(ราชการแทน|รักษาการในตำแหน่ง)\s*/, '')
   const full = highestScore(report?.scale ?? scale) / scoreUnitsPerPoint
   const missing = translateToThai('setting.records.missing')

@@ -136,8 +136,8 @@ async function createOwnerFilter({db, today}: {db: Reader; today: Day}, ids: rea
 }
 
 /**
- * Copies last year's missing indicators into a draft. After units merge, the weights exceed 100%, and must be adjusted
- * before the draft can be signed.
+ * Copies last year's indicators into a draft agreement, skipping those that it already has. If units have merged, their
+ * combined weights exceed 100%. They must then be adjusted before the draft can be signed.
  */
 async function copyIndicators(
   tx: Tx,
@@ -161,8 +161,8 @@ async function copyIndicators(
 }
 
 /**
- * Recreates last year's cascade links between the new year's indicators, whichever of the two agreements was drafted
- * first.
+ * Links the new year's indicators to their parent indicators, copying last year's links. This works whether the
+ * superior's or the subordinate's agreement was renewed first.
  */
 async function linkCascade(tx: Tx, year: number, draftIds: ReadonlySet<string>): Promise<void> {
   const units = await mapUnitsToSuccessors(tx.db)

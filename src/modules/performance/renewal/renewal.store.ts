@@ -100,7 +100,8 @@ export async function listAgreementRenewals(
   )
 
   /**
-   * Identifies a group's new head from the agreement drafted for them, because no register records the heads of groups.
+   * Finds the official who now heads a work group. No register records the heads of groups, so this looks for a group
+   * agreement drafted in the new year for someone other than last year's head. Returns null if there are several.
    */
   function newHeadOf(unitId: string) {
     const ofGroup = (row: AgreementWithIndicators) =>

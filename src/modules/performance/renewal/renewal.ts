@@ -8,8 +8,9 @@ import type {IndicatorTable} from '../tables.ts'
 export type AgreementWithIndicators = AgreementWithUnitName & {indicators: IndicatorTable[]}
 
 /**
- * The renewal of one agreement. `source` is last year's agreement, `side` identifies who makes it this year, and
- * `target` is that party's existing agreement for the new year.
+ * Describes how one performance agreement is carried into the new fiscal year. `source` is last year's agreement.
+ * `side` identifies the unit or official responsible this year, and `target` is their agreement for the new year, if
+ * one already exists.
  */
 export type AgreementRenewal = {
   id: string
@@ -39,8 +40,9 @@ export const findMissingIndicators = (
   source.filter(({name}) => !target.some((each) => normaliseForMatching(each.name) === normaliseForMatching(name)))
 
 /**
- * Returns true if a draft should receive the source agreement's indicators. Each source is copied only once, and a
- * draft written by hand receives indicators only from a merged unit.
+ * Whether to copy indicators from the agreement being renewed into this draft. They are never copied twice from the
+ * same agreement. A draft that has manually entered indicators receives more only from a unit that was merged into its
+ * own.
  */
 export function shouldCopyIndicators(
   {state, indicators}: AgreementWithIndicators,

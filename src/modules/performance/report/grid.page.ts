@@ -37,8 +37,9 @@ function buildRowFields(row: ResultGridRow | undefined): Fields {
   const blank = row && isRollUpMandatory(row) ? null : 'agreement.grid.typed'
   const rollUp = field.select(rollUpMethods, 'agreement.rollUp', {optional: true, blank, options})
   const cells = {
-    // Parse the roll-up field even if the lower agreements' results can no longer be combined. A user who submits the
-    // choice from an outdated page then gets an error.
+    // `rollUp` chooses how to combine the results of subordinate agreements. It is displayed only where they can be
+    // combined, but always parsed. A choice submitted from an outdated page therefore gets an error instead of being
+    // ignored.
     ...(!row || (row.carriers.length > 0 && row.indicator.direction !== 'yes-no') ? {rollUp} : {}),
     ...(fraction && fractionFields(fraction)),
     value: value.widget.kind === 'radios' ? field.custom({...value.widget, kind: 'select'}, value.schema) : value,
@@ -68,8 +69,9 @@ export const buildResultGridFields = (rows: readonly ResultGridRow[]) =>
   }) as field.Field<ResultGridRowInput[]>
 
 /**
- * Returns the grid's initial values. A rolled-up result shows its roll-up method instead of figures, as long as that
- * roll-up is still available.
+ * Returns the initial values of the form for entering a period's indicator results. Some results are calculated (rolled
+ * up) from subordinate agreements. While that calculation is still possible, its method is preselected and the number
+ * fields are left empty.
  */
 export const buildResultGridValues = (rows: readonly ResultGridRow[]) =>
   Object.fromEntries(

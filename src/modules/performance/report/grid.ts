@@ -1,4 +1,5 @@
-// The results of all indicators for one period, as the rows of one form.
+// The form in which a user enters one reporting period's results for a performance agreement, with one row per
+// indicator.
 
 import type {Message, Problem} from '#lib'
 import {rowField, type Upload} from '#web'
@@ -65,8 +66,8 @@ export function buildResultGrid(
   const rows = buildPeriodProgress(indicators, results, period).map((row) => {
     const {indicator} = row
     const below = carriers.get(indicator.id) ?? []
-    // Older agreements have no roll-up method among their terms, so they keep the method that their results already
-    // used.
+    // Older agreements do not specify how to combine the results of lower-level agreements. For them, reuse the method
+    // stored with the indicator's existing results.
     const used = results.find(({indicatorId, rollUp}) => indicatorId === indicator.id && rollUp)?.rollUp
     const mayWait =
       period < Math.max(...parseAgreementPeriods({periods})) &&
@@ -141,8 +142,8 @@ export function findChangedResultRows(grid: ResultGrid, inputs: readonly ResultG
 }
 
 /**
- * Lists confirmation prompts for unlikely values, and for rolled-up results that are incomplete or have changed since
- * they were saved.
+ * Lists the warnings that the user must confirm before saving indicator results. Unlikely values get a warning. So does
+ * a value combined from other indicators' results, if some of those are missing or if it differs from the saved value.
  */
 export function listResultGridConfirmationPrompts(grid: ResultGrid, inputs: readonly ResultGridRowInput[]): Message[] {
   const changed = findChangedResultRows(grid, inputs)
@@ -158,7 +159,8 @@ export function listResultGridConfirmationPrompts(grid: ResultGrid, inputs: read
       questions.push({key: 'agreement.doubt.changed', values: {...values, before: formatIndicatorNumber(result.value)}})
     return questions
   })
-  // Check unchanged rows too, because the lower agreements' results may have changed instead.
+  // Compare every indicator's result with the results reported under lower-level agreements. Include the rows that the
+  // user did not edit, because those lower-level results may have changed.
   const differences = grid.rows.flatMap(({indicator, result, carriers}) => {
     const next = changed.find((row) => row.indicator === indicator)?.next ?? result
     const others = next ? listResultsMissingFromRollUp(indicator, next, carriers).map(({value}) => value) : []

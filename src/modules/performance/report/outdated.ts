@@ -15,14 +15,15 @@ import {calculateIndicatorScore, calculateWeightedScore} from '../indicator/scor
 import {agreementReportPath, type IndicatorProgress} from './report.ts'
 
 /**
- * A submitted report that no longer matches the lower agreements. `changes` is keyed by indicator ID. `score` is the
- * score that it would have now, or null if that cannot be calculated.
+ * A submitted performance report that is out of date, because the results it combined from subordinate agreements have
+ * changed. `changes` describes each change by indicator ID. `score` is what the report would score now, or null if that
+ * cannot be calculated.
  */
 export type OutdatedReport = {agreementId: string; period: number; score: number | null; changes: Map<string, Message>}
 
 /**
- * Returns how the lower agreements' results have changed since a result was recorded, with the current rolled-up
- * `value`. Returns null if they still match.
+ * An indicator's result can be combined from the results of lower-level agreements. This detects whether those have
+ * changed since it was recorded. Returns a message and the newly combined `value`, or null if nothing has changed.
  */
 export function detectRolledUpResultChange(
   {indicator, result, sources}: IndicatorProgress,
@@ -38,11 +39,12 @@ export function detectRolledUpResultChange(
   if (offer && offer.value !== result.value) return change('agreement.report.basisChanged', offer.value)
   if (!offer && result.rollUp) return change('agreement.report.basisGone')
   if (!sources) return null
-  // Ignore differences that were known, and therefore explained, when the report was submitted.
+  // Collect the lower-level results as they were when the report was submitted. Any mismatch with those was explained
+  // at the time, so only values that have changed since make the report outdated.
   const known = {...sources.values, ...sources.unaccounted}
   const isNew = listResultsMissingFromRollUp(indicator, result, carriers).some(({id, value}) => known[id] !== value)
-  // A withdrawn agency result counts as a change, because the province may have calculated its own figure from it by
-  // hand.
+  // The province may have calculated its result by hand from its agencies' results. If an agency has since withdrawn
+  // its result, treat the province's result as outdated.
   const isGone = !offer && carriers.some(({id, level, value}) => level === 'agency' && id in known && value === null)
   return isNew || isGone ? change('agreement.report.basisCorrected') : null
 }

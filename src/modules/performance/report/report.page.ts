@@ -38,7 +38,10 @@ type ReportPageData = {
   /** The current indicators and results, which may differ from those frozen in a submitted report. */
   indicators: readonly IndicatorTable[]
   results: readonly IndicatorResultTable[]
-  /** The results of lower agreements, by parent indicator ID. */
+  /**
+   * The results of indicators that were passed down to subordinates' agreements, keyed by the ID of the parent
+   * indicator.
+   */
   carriers: ReadonlyMap<string, CascadedResult[]>
   formState: FormState
 }

@@ -51,7 +51,7 @@ export const lockAgreementReport = (
 export const deleteAgreementReport = (db: Writer, id: string) =>
   db.deleteFrom('agreementReport').where('id', '=', id).execute()
 
-/** The periods for which a report or a result was written. */
+/** Lists the reporting periods of a performance agreement that already have a written report or an indicator result. */
 export async function listPeriodsWithData(db: Reader, agreementId: string): Promise<number[]> {
   const results = await db
     .selectFrom('indicatorResult')
@@ -260,8 +260,8 @@ const outdatedSince = cached((db, rows: SqlCondition, fiscalYear: number) =>
 )
 
 /**
- * Lists the outdated reports of this fiscal year and the previous year, whose final report is submitted after that year
- * ends.
+ * Lists the submitted reports whose figures are now outdated, for this fiscal year and the previous one. The previous
+ * year is included because its final report is submitted only after it ends.
  */
 export const listRecentOutdatedReports = (db: Reader, ability: Ability, action: 'read' | 'reopen', today: Day) =>
   outdatedSince(db, visible(ability, action, 'Agreement', 'agreement'), fiscalYearOf(today) - 1)

@@ -1,5 +1,5 @@
-// The schema of the indicators and results in a sent report.
-// Earlier releases did not write every field, so more fields are optional here than in the type.
+// Validates the indicators and results stored with a submitted performance report. Some fields are optional here
+// although the TypeScript type requires them, because earlier releases did not store them.
 import {z} from 'zod'
 import {indicatorSchema} from '../agreement/agreement-edition.schema.ts'
 

@@ -1,4 +1,5 @@
-// Compares an indicator's result with the results that lower agreements reported, for a report's submitter and readers.
+// Compares an indicator's result with the results reported in the lower-level performance agreements to which it was
+// cascaded. Differences are shown to the person who submits the report, and to its readers.
 import type {Message} from '#lib'
 import {type CascadedResult, listCombinableResults, listResultsMissingFromRollUp} from '../cascade/roll-up.ts'
 import {formatIndicatorNumber} from '../decimal.ts'
@@ -17,8 +18,9 @@ export function withRollUpSourceValues(
 }
 
 /**
- * Builds a message that lists the lower agreements' values that a result does not reflect, if any. `as` selects a
- * remark beside the result or a confirmation prompt.
+ * Builds a message about values that lower-level agreements reported but that this indicator's result does not include.
+ * `as` selects the wording: a remark beside the result, or a confirmation question. Returns an empty list if there are
+ * no such values.
  */
 export function describeValuesMissingFromRollUp(
   as: 'remark' | 'question',

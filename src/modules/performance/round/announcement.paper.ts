@@ -59,7 +59,8 @@ export const roundAnnouncementTemplate: DocumentTemplate = {
       announcedOn: round.announcedOn,
       signer: formatOfficePosition(office, names),
       signerName: approval?.signedByName ?? holder?.name ?? null,
-      // The signature lines between name and position, present when someone signed on another's behalf.
+      // If someone signed on another's behalf, the signature block says so between the name (first line) and the
+      // position (last line). Extract those middle lines.
       signedAs: readSignatureLines(approval?.signature ?? '[]').slice(1, -1),
       back: roundPath(id),
     }

@@ -109,7 +109,8 @@ async function destroy(tx: Tx, id: string): Promise<void> {
     await db.deleteFrom(table).where('roundId', '=', id).execute()
   await inBatches(shares, (some) => db.deleteFrom('appraisalItem').where('shareId', 'in', some).execute())
   await inBatches(forms, async (some) => {
-    // Only unlink a development plan, which has its own copy of the needs from the appraisal.
+    // Keep the individual development plans and only clear their link to the appraisal. Each plan has its own copy of
+    // the training needs.
     await db.updateTable('individualPlan').set({appraisalId: null}).where('appraisalId', 'in', some).execute()
     for (const table of ['appraisalShare', 'appraisalReview', 'appraisalDevelopment', 'appraisalGrievance'] as const)
       await db.deleteFrom(table).where('appraisalId', 'in', some).execute()

@@ -19,7 +19,10 @@ export function requireRoundReleaseDate({toldOn}: AppraisalRoundTable): Day {
   return toldOn
 }
 
-/** If the first results were imported from paper, returns the form that corrects that entry and its date. */
+/**
+ * If a round's first appraisal results were imported from paper, their release date is stored on that import's entry.
+ * Returns the path of the form that corrects that entry, or null if there is none.
+ */
 export async function findImportedScoresCorrectionPath(
   db: Reader,
   {id, toldOn}: AppraisalRoundTable,
@@ -31,7 +34,10 @@ export async function findImportedScoresCorrectionPath(
 
 type Correction = ReasonOnlyInput & {toldOn: Day; version: number}
 
-/** Corrects the release date of a round's first results, on the round and on those appraisals. */
+/**
+ * Corrects the date on which an appraisal round's results were first released to officials. It updates the round and
+ * the appraisals that were released on the old date.
+ */
 export async function correctReleaseDate(tx: Tx, id: string, {toldOn, reason, version}: Correction): Promise<void> {
   const round = await lockEditableAppraisalRound(tx, id, 'open', 'told')
   assertUnchanged(round, version)

@@ -30,8 +30,8 @@ import {appraisalRoundApprovalKindName, parseRatingBands, roundSubject, toApprai
 import {appraisedStaffKinds, getAppraisalScheme, listAppraisalPeriods} from './scheme.ts'
 
 /**
- * Loads the rating bands from the office's setting, as JSON by staff category. The bands of an announced round take
- * precedence over them.
+ * Loads the office's own score thresholds for each appraisal rating, as JSON keyed by staff category. A round that is
+ * already announced uses its own thresholds instead.
  */
 export async function loadOfficeRatingBands(db: Reader, today: Day): Promise<Record<string, string>> {
   const staffKind = 'พนักงานราชการ'
@@ -129,7 +129,8 @@ export async function lockEditableAppraisalRound(
 }
 
 /**
- * Changes the rules that are to be announced. @throws Refusal conflict: no longer a draft, or changed by somebody else
+ * Updates a draft appraisal round's rules, such as rating bands and competencies, before they are announced.
+ * @throws Refusal conflict: no longer a draft, or changed by somebody else
  */
 export async function updateAppraisalRoundRules(tx: Tx, id: string, input: RoundRulesInput): Promise<void> {
   const round = await lockEditableAppraisalRound(tx, id, 'draft')

@@ -12,7 +12,10 @@ import type {AppraisalScheme, RatingBand} from './scheme.ts'
 
 const percent = requiredDecimal({places: weightDecimalPlaces, min: 0, max: hundredPercentWeight})
 
-/** The lower limit of each band, the highest first. The lowest band begins at 0 and has none. */
+/**
+ * Builds a form field for the minimum score of each rating band, highest band first. The lowest band always starts at
+ * 0, so it gets no field.
+ */
 export const buildRatingBandRows = (bands: readonly RatingBand[]) =>
   field.rows({
     keys: buildNumberedRowKeys(bands.length).slice(0, -1),

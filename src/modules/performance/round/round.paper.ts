@@ -100,7 +100,8 @@ async function buildRoundRequest(
   // Announcements used to cite their legal source at the end instead of in the opening. An announcement submitted back
   // then keeps that layout, so that it still matches the text stored with its approval request.
   const citesAtEnd = say('citationPlace', frozen ? 'end' : 'opening') === 'end'
-  // Older requests used civil service terminology for every staff category, and must keep that wording.
+  // Earlier releases worded this announcement in civil service terms, even for other staff categories. An announcement
+  // submitted for approval back then must keep that wording.
   const usesCivilServiceTerms =
     isCivilServantRound(round) || say('staffTerms', frozen ? 'civil-service' : 'own') !== 'own'
   const source = citation.instrument ? `${citesAtEnd ? 'ที่มา: ' : 'และสอดคล้องกับ'}${citation.instrument}` : ''

@@ -44,7 +44,8 @@ export const appraisalRounds = entity('appraisalRound', {
       return [...new Set([...forAll, ...Object.values(byType).flat()])].join(', ')
     },
   },
-  // These columns are not logged separately. Most of them repeat the event's type and time.
+  // These columns are left out of the audit trail's list of changed values. Most of them, such as `state` and
+  // `approvedOn`, are already evident from the event's type and time.
   unlogged: ['probationBehaviourWeight', 'state', 'decisionId', 'approvedOn', 'openedAt', 'toldOn'],
 })
 

@@ -17,7 +17,7 @@ export type AppraisalScheme = {
   rounds: {number: number; startsOn: string; endsOn: string}[]
   about: Record<Lang, string>
   people: Record<Lang, string>
-  /** The usual text about how people are assessed, which an office may change. */
+  /** The default description of the appraisal method. An office may replace it with its own text. */
   method: string
   resultsAtLeast: number
   resultsWeight: number
@@ -33,8 +33,9 @@ const kinds: readonly {staffKind: string; versions: AppraisalScheme[]}[] = table
 export const appraisedStaffKinds: readonly string[] = kinds.map(({staffKind}) => staffKind)
 
 /**
- * The scheme for a kind of staff on a day. Days before the first version get that version.
- * @throws Error for a kind that is not in the table
+ * Returns the version of the appraisal scheme that applies to a staff category on a date. For a date before the first
+ * version, the first version is returned.
+ * @throws Error if the staff category has no scheme
  */
 export function getAppraisalScheme(staffKind: string, day: Day): AppraisalScheme {
   const versions = kinds.find((kind) => kind.staffKind === staffKind)?.versions ?? []

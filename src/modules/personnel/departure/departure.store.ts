@@ -81,8 +81,8 @@ type Row = Omit<TimelinePosting, 'recordedOn'> & {
 }
 
 /**
- * The levels of certainty for a timeline. `begun` covers changes in effect, `recorded` adds future changes in the file,
- * and `expected` adds pending orders and retirement by age.
+ * Selects which changes an official's service timeline includes. `begun` includes only changes already in effect.
+ * `recorded` adds future changes in the personnel file. `expected` also adds pending orders and retirement by age.
  */
 const certainties = {begun: 0, recorded: 1, expected: 2}
 
@@ -109,8 +109,8 @@ const queryTimelineChanges = cachedQuery((db: Reader, {ids}: {ids: string[]}) =>
 })
 
 /**
- * Returns an official's postings or statuses in date order. A pending order is represented by the rows that it will
- * write.
+ * Returns an official's posting or status history in date order. It includes the rows that pending orders will add when
+ * they take effect.
  */
 function datedRows(all: readonly Row[], kind: 'posting' | 'status') {
   const rows: Row[] = []
@@ -136,9 +136,10 @@ function datedRows(all: readonly Row[], kind: 'posting' | 'status') {
 type Ids = readonly (string | null)[]
 
 /**
- * Loads the history of officials' postings and statuses, and returns a lookup by official ID. For plans and new
- * documents, pass `expected`, which includes pending orders and retirement by age. Existing responsibilities end only
- * on dates recorded in the personnel file; user roles also end at retirement age.
+ * Loads officials' posting and status histories, and returns a lookup by official ID. `certainty` selects which
+ * departures count. Pass 'expected' for plans and new documents, to include pending orders and retirement by age. Be
+ * stricter when taking something away: responsibilities end only on dates recorded in the personnel file, and user
+ * roles on those dates or at retirement age.
  */
 export async function loadServiceTimelines(db: Reader, officialIds: Ids, certainty: keyof typeof certainties) {
   const rows: Row[] = []

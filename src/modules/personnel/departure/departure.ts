@@ -28,8 +28,8 @@ export type ServiceTimeline = {
 export type Departure = {day: Day; isFinal: boolean; until?: Day; isUndated?: boolean}
 
 /**
- * Selects an official's moves. Only moves after the date of `since`, which may be a timestamp, count. With `awayFrom`,
- * only moves away from that unit count.
+ * Options for finding an official's transfers between units. Only transfers after the day of `since` (a date or
+ * timestamp) count. If `awayFrom` is set, only transfers out of that unit count.
  */
 export type OfficialTransferFilter = {
   since: string
@@ -67,8 +67,8 @@ const isInOrAdjacentToUnit = (
 ) => parentId === unit.id || [unit.id, unit.parentId, unit.reportsToId].includes(unitId)
 
 /**
- * Lists the dates on which an official started in another office. A merger of units is not a move, because staff go
- * with their work.
+ * Lists the dates on which an official transferred to another office. A change of unit caused by a merger is not
+ * counted, because the official keeps the same work.
  */
 export const listMoveDates = (
   {postings}: ServiceTimeline,
@@ -116,8 +116,8 @@ export function findDepartureDate(timeline: ServiceTimeline, moveFilter: Officia
  * ignored.
  */
 export function findLastDayInUnit(timeline: ServiceTimeline, unitId: string | null): Day | null {
-  // Ignore the first posting's start date. If that posting was overwritten with another unit, its start date does not
-  // say when the official left this unit; only the date of the edit is known.
+  // Ignore the first posting's start date. A user may have recorded a move by editing that posting's unit, leaving its
+  // start date unchanged. That date is then not the date of the move; only the date of the edit is known.
   const postings = timeline.postings.map((posting, at) => (at === 0 ? {...posting, day: null} : posting))
   const away = findAbsences(postings, (posting) => unitId !== null && posting.unitId !== unitId)
   const day = earliest(findPermanentDeparture(listServiceExits(timeline))?.day, findPermanentDeparture(away)?.day)
@@ -137,8 +137,8 @@ export function findOffDutyStartDate(timeline: ServiceTimeline): Day | null {
 }
 
 /**
- * Returns an official's retirement date if it has been reached and no later exit or return extends their service, and
- * otherwise null.
+ * Returns an official's retirement date if it is today or earlier, and otherwise null. It also returns null if the
+ * records show service beyond that date, through a later departure or a return to work.
  */
 export function findReachedRetirementDate(expected: ServiceTimeline, today: Day): Day | null {
   const {retiresOn} = expected

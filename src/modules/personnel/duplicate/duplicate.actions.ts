@@ -52,7 +52,10 @@ type DatedRow = OfficialHistoryRows[OfficialHistoryKind][number]
 
 type MergedFile = {
   next: OfficialRow
-  /** The posting, salary and status rows that are valid after the merger, latest first. */
+  /**
+   * The official's posting, salary and status history after the two personnel files are merged. Holds only valid rows,
+   * latest first.
+   */
   rows: OfficialHistoryRows
   superseded: Record<OfficialHistoryKind, DatedRow[]>
   added: Record<OfficialHistoryKind, DatedRow[]>
@@ -74,8 +77,8 @@ function isReturn(earlier: PersonnelFileToMerge, later: PersonnelFileToMerge): b
 }
 
 /**
- * Calculates the file that results from merging two files, without database access. `ordered` holds the IDs of the
- * dated rows that orders wrote.
+ * Calculates the result of merging two personnel files, without accessing the database. `ordered` holds the IDs of the
+ * posting, salary and status rows that were created by personnel orders.
  */
 export function calculateMergedFile(
   kept: PersonnelFileToMerge,
@@ -91,13 +94,14 @@ export function calculateMergedFile(
   const validIn = ({rows}: PersonnelFileToMerge, kind: OfficialHistoryKind): DatedRow[] => rows[kind].filter(isValid)
   const all = byKind((kind) => [...validIn(present, kind), ...validIn(second, kind)])
   const rows = byKind((kind) => {
-    // Undated rows in the later file apply from the official's return, not from the beginning.
+    // An official who left and returned on `backOn` has a personnel file for each period of service. Rows without a
+    // start date in the later file get the date of return, so that they do not cover the earlier period.
     const first = validIn(present, kind).map((row) =>
       backOn && row.validFrom === null ? {...row, id: newId(), validFrom: backOn, recordedAt: times.now} : row,
     )
-    // When both files have a row for one date, the row written by a personnel order normally wins. This does not apply
-    // to an official who returned to service, because the order that ended the earlier service may bear the date of the
-    // return.
+    // If both duplicate files have a history row for the same date, normally keep the one written by a personnel order.
+    // Drop that preference if the official left and returned to service. The order that ended the earlier service may
+    // have the same date as the return.
     return pickOneRowPerDate([...first, ...validIn(second, kind)], backOn ? new Set() : ordered)
   })
   const next = buildCurrentOfficialRow(
@@ -119,7 +123,10 @@ export function calculateMergedFile(
   }
 }
 
-/** Keeps one row per date: the row that an order wrote, or else the first row that has a value. */
+/**
+ * When two personnel files are merged, their histories may have rows with the same start date. This keeps one row per
+ * date. It prefers a row created by a personnel order, and then the first row that has a value.
+ */
 function pickOneRowPerDate(rows: DatedRow[], ordered: ReadonlySet<string>): DatedRow[] {
   const days = [...Map.groupBy(rows, ({validFrom}) => validFrom ?? '')].sort(([a], [b]) => (a < b ? 1 : -1))
   const isFilled = (row: DatedRow) => !('salary' in row) || row.salary !== null
@@ -148,7 +155,8 @@ function mergeUndatedFields(
     ...present,
     ...Object.fromEntries(filled.map((field) => [field, second[field]])),
     ...{id, nationalIdSealed, nationalIdIndex, title, firstName, surname, birthDate, createdAt, version},
-    // Earlier service counts towards the date of first appointment only if it was in the same staff category.
+    // For someone who returned to service, take the date of first appointment from the earlier file. Do so only if both
+    // files have the same staff category, because other service does not count.
     enteredOn: backOn && second.personnelType === present.personnelType ? second.enteredOn : present.enteredOn,
   }
   const derived = deriveOfficialColumns(row, row.formerNames)

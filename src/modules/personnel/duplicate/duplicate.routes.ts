@@ -190,7 +190,8 @@ async function mergerPreview(deps: Deps, {lang}: Reader, kept: OfficialRow, othe
     differs: ofKept[at]?.value !== ofOther[at]?.value,
   }))
   const history = officialHistoryKinds.flatMap((kind) => {
-    // A row that is replaced only to give it a start date is not shown as superseded.
+    // Find the history rows that the preview marks as superseded by the merger. Skip a row if the merger only replaces
+    // it with a copy that has a start date.
     const aside = plan.superseded[kind].filter(
       (row) => !plan.added[kind].some((it) => it.officialId === row.officialId),
     )

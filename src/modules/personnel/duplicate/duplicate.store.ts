@@ -77,7 +77,7 @@ export async function findRowIdsWrittenByOrders(db: Reader, officialIds: string[
   return new Set((await lines.execute()).flatMap(({id, backId}) => [id, backId]))
 }
 
-/** The documents of a file and of its entries. */
+/** Lists the IDs of the documents attached to an official's personnel file or to any entry in it. */
 export async function listOfficialDocumentIds(db: Reader, officialId: string): Promise<string[]> {
   const entries = db.selectFrom('officialEntry').select('entryId').where('officialId', '=', officialId)
   const files = db
@@ -173,8 +173,8 @@ async function deleteDependents(db: Writer, table: TableName, {id}: Row): Promis
 }
 
 /**
- * Deletes the rows that a merger or voiding drops, with their dependents. A row is identified by its official and its
- * `onePer` columns, because not every table has an ID.
+ * Deletes the rows that are discarded when a personnel file is merged into another or voided, together with their child
+ * rows. Not every table has an ID column, so a row is matched by its official and the key columns in `onePer`.
  */
 export async function deleteRowsOnFileMergeOrVoid(
   db: Writer,

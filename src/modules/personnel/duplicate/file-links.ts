@@ -22,7 +22,10 @@ export const listFormerFiles = (db: Reader, ability: Ability, {id}: OfficialRow)
 
 type File = {row: OfficialRow; former: {id: string; name: string}[]}
 
-/** Builds the last entries of a personnel file's menu: return to service, former files, merging and voiding. */
+/**
+ * Builds the links at the end of a personnel file's menu. They record a return to service, open the files that were
+ * merged into this one, merge a duplicate file and void the file.
+ */
 export function buildFileLifecycleMenu(ability: Ability, {row, former}: File, today: Day, t: Translate) {
   const back = returnToServicePath(ability, row, today)
   const closing = [

@@ -47,7 +47,8 @@ export async function listOfficialFormConfirmations(
   problems: Problem[],
 ) {
   if (areUnusualValuesConfirmed(body)) return []
-  // Skip the namesake prompt for API clients, which have never received it and cannot answer it.
+  // Warn about an existing official with the same name only if the form came from a browser. API clients do not expect
+  // that confirmation question and cannot answer it.
   const isAsked = isBrowserSubmission(body) && !problems.some(({field}) => field === 'nationalId')
   const found = isAsked ? await namesakes(tx.db, values) : []
   const isNew = found.length > 0 && !found.some(({id}) => id === row?.id)

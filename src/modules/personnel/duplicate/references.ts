@@ -16,13 +16,13 @@ type ConflictPolicy<T extends TableName> = {
   /** The columns that are unique per official. An empty list means at most one row per official. */
   onePer?: Column<T>[]
   /**
-   * What happens if both files have a row with the same `onePer` values: `refuse` blocks the merger (the default), and
-   * `keep` keeps the surviving file's row and deletes the other.
+   * What to do when two personnel files are merged and both have a row with the same values in the `onePer` columns.
+   * `refuse`, the default, blocks the merge. `keep` keeps the surviving file's row and deletes the other.
    */
   ifBoth?: 'refuse' | 'keep'
   /**
-   * The column values that mark a row as unfinished. Such a row is deleted if it clashes with the other file's row, or
-   * if its file is voided.
+   * The column values that identify an unfinished row. When two personnel files are merged, such a row is deleted if it
+   * conflicts with a row of the other file. It is also deleted if its personnel file is voided.
    */
   unfinished?: Partial<Database[T]>
   /**
@@ -35,9 +35,13 @@ type ConflictPolicy<T extends TableName> = {
 type SilentReference = {[T in TableName]: ReferenceColumn<T>}[TableName]
 type ReportedReference = {[T in TableName]: ReferenceColumn<T> & ConflictPolicy<T>}[TableName]
 
-/** The references that previews and error messages may mention, grouped by their label's key in `duplicate.what`. */
+/**
+ * The tables that refer to an official and may be named to the user when a personnel file is merged or voided. Previews
+ * and error messages label each group with the message `duplicate.what.<group>`.
+ */
 const reportedReferences = {
-  // The rows of this group are deleted with a voided file. A row in any other group prevents voiding.
+  // Rows in these tables are deleted when a personnel file is voided as created in error. If a table in any of the
+  // other groups refers to the file, it cannot be voided.
   file: [
     {table: 'officialPosting'},
     {table: 'officialSalary'},
@@ -88,8 +92,9 @@ const reportedReferences = {
 } satisfies Record<string, ReportedReference[]>
 
 /**
- * References that are updated silently and never block a merger or voiding, because the user may not or need not know
- * of them. Voiding sets the ID to null and keeps the stored name.
+ * The references to an official that are updated silently when their personnel file is merged or voided. They never
+ * block that action, because the user either may not see these records or has no need to. Voiding sets the official's
+ * ID to null and keeps the stored name.
  */
 const cleared: SilentReference[] = [
   {table: 'accused'},
@@ -110,8 +115,8 @@ const cleared: SilentReference[] = [
 ]
 
 /**
- * References that are updated silently in a merger but cannot be set to null, so a voided file's ID stays in them. They
- * have no foreign key.
+ * Columns that hold an official's ID, have no foreign key, and cannot be set to null. When two personnel files are
+ * merged, they are silently updated to the remaining file's ID. When a file is voided, they keep its ID.
  */
 const uncleared: SilentReference[] = [
   {table: 'docketStep', column: 'details', inText: true},
@@ -119,7 +124,7 @@ const uncleared: SilentReference[] = [
   {table: 'recusal', column: 'personId'},
   {table: 'leaveStatement', column: 'makerIds', inText: true},
   {table: 'planItem', column: 'auditors', inText: true},
-  // The names frozen in an approval request, keyed by ID.
+  // An approval request stores a JSON snapshot of names, whose keys can be officials' IDs.
   {table: 'decision', column: 'names', inText: true},
   {table: 'paperRecord', column: 'subjectId'},
   {table: 'appraisalShare'},
@@ -128,7 +133,10 @@ const uncleared: SilentReference[] = [
   {table: 'succession', column: 'successorId'},
 ]
 
-/** References that keep the old official's ID after a merger or voiding. */
+/**
+ * The database columns that keep pointing to an official's old ID after that personnel file is merged into another or
+ * voided.
+ */
 export const referencesKeepingOldOfficialId: SilentReference[] = [
   // Signed or issued records and the audit trail are never rewritten.
   {table: 'signOff'},

@@ -24,8 +24,9 @@ export type AppraisalResult = {
 }
 
 /**
- * Writes results into the files, each dated on the last day of its round. A result that has changed since is
- * corrected, with `reason`. The caller must check that the actor may write them.
+ * Adds appraisal results to the officials' personnel files, dated on the last day of the appraisal round. If a file
+ * already has a different result for that round, it is corrected, and `reason` is recorded. The caller must check
+ * permissions.
  * @returns how many files changed
  */
 export async function recordAppraisalResults(
@@ -80,8 +81,8 @@ const buildResultKey = ({
   `${officialId} ${validFrom} ${details.appraisalRound}`
 
 /**
- * The handlers that apply a correction or removal of an appraisal entry in a personnel file to the round's result from
- * which the entry was created.
+ * Appraisal results are copied into personnel files as entries. When such an entry is corrected or removed, these
+ * handlers make the same change to the original result.
  */
 export type AppraisalEntrySyncHandlers = {
   /**
@@ -99,7 +100,10 @@ declare module '#core' {
   }
 }
 
-/** Returns the handlers that update an appraisal entry's source result, or undefined for any other type of entry. */
+/**
+ * An appraisal entry in a personnel file is a copy of an appraisal result. This returns the handlers that apply changes
+ * to the entry back to that result. Returns undefined for other types of entry.
+ */
 export const findAppraisalEntrySyncHandlers = async (
   {modules}: Deps,
   entry: PersonnelEntry | undefined,

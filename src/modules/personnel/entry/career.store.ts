@@ -11,9 +11,9 @@ import type {EntryDetails} from './entry.ts'
 
 export type Career = {
   id: string
-  /** The present unit, which decides who may act on the file. */
+  /** The official's current unit, which is used for permission checks on their personnel file. */
   unitId: string
-  /** The unit on the past day for which the career was read. */
+  /** If the career was loaded as of a past date, the unit to which the official belonged on that date. */
   formerUnitId?: string | undefined
   name: string
   post: string
@@ -38,7 +38,10 @@ export type Career = {
 /** The number of files read per batch. Other requests are served between batches. */
 const batchSize = 200
 
-/** Reads careers in the order of names. With a past day `on`, everything but name and decorations is as of that day. */
+/**
+ * Streams the career histories of officials, sorted by name. If `on` is given, the data is as of that past date, except
+ * for names and decorations.
+ */
 export async function streamCareers(
   db: Reader,
   rows: SqlCondition,
@@ -110,7 +113,7 @@ async function loadCareerBatch(db: Reader, ids: string[], on?: Day): Promise<Car
   const noted = byOfficial(entries)
   const statusesById = byOfficial(statuses.reverse())
   return officials.map((present) => {
-    // An official who entered the service after that date has no data for it, and is treated as out of service.
+    // An official who joined after the date `on` has no row for that date. Treat them as not in service.
     const row = officialsOnDate.get(present.id) ?? {...present, status: leftServiceStatus}
     const named = (kind: string, field = kind) =>
       (noted.get(row.id) ?? [])

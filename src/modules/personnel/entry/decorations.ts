@@ -1,4 +1,7 @@
-/** The usual names of the classes of the White Elephant and the Crown of Thailand, lowest first. */
+/**
+ * The classes of two Thai royal decorations, the Order of the White Elephant and the Order of the Crown of Thailand.
+ * They are listed by their usual names, lowest first.
+ */
 export const decorationClasses: readonly string[] = [
   'เหรียญเงินมงกุฎไทย (ร.ง.ม.)',
   'เหรียญเงินช้างเผือก (ร.ง.ช.)',

@@ -1,6 +1,9 @@
 // Finds a field of study in degrees that offices write in many ways, such as น.บ., นิติศาสตรบัณฑิต and ป.ตรี กฎหมาย.
 
-/** For each field of study, the words that name it and the letters before .บ., .ม. or .ด. in its abbreviated degrees. */
+/**
+ * The search terms for each field of study. `words` are its names, and `letters` start its Thai degree abbreviations.
+ * For example, น (law) matches น.บ., น.ม. and น.ด., the bachelor's, master's and doctoral degrees.
+ */
 const fieldsOfStudy = [
   {words: ['นิติศาสตร', 'กฎหมาย', 'เนติบัณฑิต', 'law'], letters: ['น']},
   {words: ['รัฐศาสตร', 'political science'], letters: ['ร']},

@@ -72,8 +72,9 @@ export async function withEducation<Row extends OfficialWithEducation>(
 }
 
 /**
- * Decides which education text to store when a form or workbook submits one. The stored text is kept if the input
- * equals the displayed value, or if a higher degree would hide it; in that case `problem` names the degree.
+ * Decides whether a submitted education text replaces the stored one. Pages show an official's highest education, which
+ * may come from a recorded degree instead of this text. The stored text is kept if the input only repeats what was
+ * shown. It is also kept if a recorded degree outranks the input; `problem` then names that degree.
  */
 export function resolveEducationToStore(stored: string | null, submitted: string | null, degrees: readonly Degree[]) {
   if (submitted === stored || submitted === formatHighestEducation(stored, degrees))
@@ -90,8 +91,8 @@ export function resolveEducationToStore(stored: string | null, submitted: string
 }
 
 /**
- * Loads an official's degrees and decides which submitted education text to store. An unparsed field is undefined, and
- * counts as unchanged.
+ * Decides whether to store the education text from a form, given the degrees in the official's file. `submitted` is
+ * undefined if the form field could not be parsed, and then defaults to the stored text.
  */
 export async function resolveSubmittedEducation(
   db: Reader,

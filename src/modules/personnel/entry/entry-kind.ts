@@ -18,11 +18,13 @@ export type EntryField = {
 export type EntryKind = {
   name: string
   /**
-   * `point`: an event on one day. `period`: true between its days. `succession`: true until the next entry of its
-   * kind.
+   * How long an entry of this kind applies. A `point` is an event on a single day. A `period` applies from its start
+   * date to its end date. A `succession` applies until the next entry of the same kind.
    */
   shape: 'point' | 'period' | 'succession'
-  /** The field of an official that a reader must be allowed to read to see these entries. */
+  /**
+   * Entries of this type share the read permission of one field of the official's record. This is that field's name.
+   */
   reads: string
   /**
    * Set if entries of this type are confidential. They have their own permission subject, which only a few people may
@@ -226,6 +228,9 @@ export const entryKinds: readonly EntryKind[] = kinds
 /** Finds an entry type by name, such as from a URL or a database row. Returns undefined for an unknown name. */
 export const findEntryKind = (name: string): EntryKind | undefined => kinds.find((kind) => kind.name === name)
 
-/** Returns the subject under which entries of this type appear in permissions, attachments and the audit trail. */
+/**
+ * Returns the record type name that permissions, attachments and the audit trail use for this kind of personnel file
+ * entry.
+ */
 export const getEntryPermissionSubject = ({narrow}: Pick<EntryKind, 'narrow'>): 'OfficialEntry' | 'OfficialFamily' =>
   narrow ? 'OfficialFamily' : 'OfficialEntry'

@@ -7,7 +7,10 @@ import {type EntryField, type EntryKind, findEntryKind} from './entry-kind.ts'
 
 export type Locale = {t: Translate; lang: Lang}
 
-/** A value for people to read; null if there is none. */
+/**
+ * Formats one field of a personnel file entry for display, for example an amount in baht. Returns null if the field is
+ * empty.
+ */
 function formatEntryField(
   {name, kind}: EntryField,
   value: PersonnelEntry['details'][string],

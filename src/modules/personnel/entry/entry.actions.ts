@@ -129,7 +129,10 @@ export async function correctEntry(
   await syncOfficialName(tx, row, kind, {was: before, is: isSame ? before : after, reason})
 }
 
-/** Ends an entry on a day. @throws Refusal not-found, forbidden, invalid, conflict */
+/**
+ * Sets the end date of an entry in a personnel file.
+ * @throws Refusal not-found, forbidden, invalid, conflict
+ */
 export async function endEntry(
   tx: Tx,
   place: EntryTarget,

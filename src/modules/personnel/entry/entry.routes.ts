@@ -47,12 +47,15 @@ const base = '/personnel/officials/:id/entries/:kind'
 type EntryFormContext = {row: OfficialRow; kind: EntryKind; asks: RequestedCorrection | null}
 
 /**
- * A form's context with its entry. The entry is undefined if a removal is submitted twice, which must still redirect as
- * it did the first time.
+ * A form's context, plus the personnel file entry that the form is about. `entry` is undefined if the removal form is
+ * submitted a second time, after the entry is gone. That request must still redirect as the first one did.
  */
 type WithEntry = EntryFormContext & {entry: PersonnelEntry | undefined}
 
-/** The pages for the entries of a file, the same for every kind. */
+/**
+ * Registers the pages for the entries in a personnel file, such as degrees and name changes. All entry types share
+ * these routes.
+ */
 export function entryRoutes(router: Routes, deps: Deps): void {
   const form = formGroup<EntryFormContext>(router, deps, {
     messages: 'entry',

@@ -83,7 +83,7 @@ export async function listEntriesStartingOn(
   return rows.map(parseEntryRow)
 }
 
-/** The valid row of an entry of one official. */
+/** Finds the current version of an entry in an official's personnel file, ignoring superseded versions. */
 export async function findCurrentEntry(
   db: Reader,
   officialId: string,
@@ -125,8 +125,8 @@ export const insertEntry = (db: Writer, {details, ...row}: PersonnelEntry) =>
     .execute()
 
 /**
- * Inserts entries with predetermined IDs, such as those of an order. An entry that was withdrawn for correction
- * continues with its next version number.
+ * Inserts personnel file entries whose IDs the caller has chosen, as a personnel order does. An ID may have been used
+ * before, by an entry that was withdrawn for correction. The new row then gets that entry's next version number.
  */
 export const insertEntryVersions = (db: Writer, rows: EntryTable[]) =>
   inBatches(rows, async (batch) => {

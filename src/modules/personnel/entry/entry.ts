@@ -1,4 +1,5 @@
-// An entry in an official's file, with the days on which it is true and its corrections.
+// Entries in a personnel file, such as degrees or contracts. Each entry applies for a period, and its earlier versions
+// are kept when it is corrected.
 import type {Day} from '#thai'
 import {officialPath} from '../official/official.ts'
 import type {EntryTable} from '../tables.ts'
@@ -13,7 +14,10 @@ export type EntryDetails = Record<string, string | number | null>
 /** An entry with its details parsed. */
 export type PersonnelEntry = Omit<EntryTable, 'details'> & {details: EntryDetails}
 
-/** The moment as of which a file is read: what was true on `asOf`, as known at the end of `knownOn`. */
+/**
+ * Selects a past view of a personnel file. It shows the facts that applied on `asOf`, using only data entered by the
+ * end of `knownOn`. If `knownOn` is null, all data entered so far is used.
+ */
 export type AsOfAndKnownDates = {asOf: Day; knownOn: Day | null}
 
 /** Returns the UTC timestamp at which a day ends in Thailand. Anything recorded before it was known on that day. */
@@ -21,7 +25,10 @@ export const endOfDay = (day: Day): string => `${day}T17:00:00.000Z`
 
 type Recorded = {recordedAt: string; supersededAt: string | null}
 
-/** Whether a row was known and valid at the end of a day; without a day, whether it is valid now. */
+/**
+ * Whether a row had been recorded, and not yet superseded, by the end of the day `knownOn`. If `knownOn` is null,
+ * whether the row is still current.
+ */
 export function isRowValidAsKnownOn({recordedAt, supersededAt}: Recorded, knownOn: Day | null): boolean {
   if (knownOn === null) return supersededAt === null
   const end = endOfDay(knownOn)
@@ -32,8 +39,9 @@ export type EntryValidityState = 'holds' | 'ended' | 'coming'
 type EntryWithState = {entry: PersonnelEntry; state: EntryValidityState}
 
 /**
- * The entries of one kind as of a moment: those that were known then and had begun. With `coming`, also those that begin
- * later. Latest first; entries without a day come last.
+ * Lists personnel file entries of one type as they stood at a given time. An entry is included if it had been recorded
+ * by `knownOn` and had started by `asOf`. Pass `coming` to include entries that start later too. The newest entries
+ * come first, and undated ones last.
  */
 export function listEntriesAsOf(
   rows: readonly PersonnelEntry[],

@@ -17,8 +17,8 @@ export const getNameBeforeChange = ({details}: PersonnelEntry): OfficialNamePart
 })
 
 /**
- * Returns the name to display as of a moment. If no name change lies between then and today, it is the current name,
- * which includes any corrections. Otherwise it is derived from the name changes.
+ * Returns the name that an official had at `moment`. If they have not changed their name since, this is the current
+ * name (`now`), including any corrections made to it. Otherwise the name comes from their recorded name changes.
  */
 export function getDisplayNameAsOf(
   entries: readonly PersonnelEntry[],
@@ -35,8 +35,9 @@ export function getDisplayNameAsOf(
 }
 
 /**
- * Returns an official's name on a date: the new name from the latest earlier name change, or else the former name from
- * the next name change. Without any name change, returns `otherwise`.
+ * Works out an official's name on a date from their recorded name changes. It is the name that the last change before
+ * that date gave them. If all changes are later, it is the name that they had before the first one. If there are no
+ * changes, returns `otherwise`.
  */
 export function deriveNameAsOf(
   entries: readonly PersonnelEntry[],

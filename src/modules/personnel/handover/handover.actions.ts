@@ -47,7 +47,8 @@ export const buildSuccessionEvent = (
 export function explainTransferRefusal(error: unknown): Message {
   if (!(error instanceof Refusal) || error.kind === 'busy') throw error
   const message = error.problems[0]?.message ?? error.reason
-  // The record's own form offers only eligible people, so an unknown choice means that the successor is not eligible.
+  // A transfer is validated like the record's own form, which lists only eligible people. Its 'unknown choice' error
+  // therefore means that the successor is not eligible, so say that instead.
   return message.key === 'form.choiceUnknown' ? {key: 'succession.problem.unfit'} : message
 }
 
@@ -85,7 +86,8 @@ async function transferAll(
   const refused = new Map<HandoverChoice, Message>()
   const passed = new Set<HandoverChoice>()
   for (const [kind, own] of Map.groupBy(choices, ({row}) => row.kind)) {
-    // Transferring an earlier type of responsibility may already have transferred some of these items.
+    // Reload the responsibilities that the person still holds. Handing over one type in an earlier iteration may also
+    // have handed over items of this type.
     const ids = await listCurrentResponsibilityIds(tx, deps, from, {kind}, day)
     for (const choice of own.filter(({row}) => ids.has(row.item.id)))
       await transferResponsibility(tx, deps, from, choice, day).then(
@@ -109,8 +111,8 @@ async function runAndRollBack<T>(deps: Deps, caller: Caller, act: (tx: Tx) => Pr
 }
 
 /**
- * Applies the successors' pending changes and orders in a dry run, so that they hold the positions they will have on
- * `tx.today`.
+ * Applies the successors' pending personnel changes and orders, so that they hold the positions they will have on
+ * `tx.today`. Used in the dry run of a handover, which is rolled back afterwards.
  */
 async function applySuccessorMoves(tx: Tx, choices: readonly HandoverChoice[]): Promise<void> {
   for (const id of new Set(choices.flatMap(({to}) => to?.officialId ?? []))) {
@@ -145,9 +147,9 @@ async function listAgreedTransfers(deps: Deps, handover: Handover, choices: read
 }
 
 /**
- * Simulates the handover to find which transfers can be saved now and which would be refused on `day`. Responsibility
- * types marked `dated` accept a future start date, so their transfers are saved now unless they can succeed only on
- * `day`.
+ * Does a dry run of a handover that is planned for `day`. `atOnce` lists the transfers that can be saved today, and
+ * `refused` those that would fail on `day`. A transfer can be saved ahead of time if its responsibility type accepts a
+ * future start date (`dated`) and it already succeeds today.
  */
 async function simulateHandover(deps: Deps, caller: Caller, handover: Handover, changes: HandoverChoice[], day: Day) {
   const {from, today} = handover

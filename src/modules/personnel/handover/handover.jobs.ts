@@ -35,7 +35,8 @@ import {
 import {type HandoverStep, handoverNoticeDays, type ResponsibilityTransferRow} from './handover.ts'
 
 /**
- * Runs `act` in a transaction with the official locked. Does nothing if the succession has changed since it was read.
+ * Runs `act` in a transaction with the official's row locked. `entry` is a planned transfer of one of that official's
+ * responsibilities to a successor. If it has changed since it was read, `act` is skipped.
  */
 const withUnchangedSuccession = (
   deps: Deps,

@@ -173,7 +173,10 @@ async function readLastPosting(deps: Deps, view: HandoverView) {
   return {leftOn, posting, unitId}
 }
 
-/** Reads the current status of the long-running duties of the unit that the official leaves. */
+/**
+ * Loads a status summary of the ongoing duties of the unit that the official is leaving. Returns an empty list unless
+ * the user may see the whole handover.
+ */
 export async function readFormerUnitStatus(deps: Deps, view: HandoverView, t: Translate) {
   if (!view.seesWhole) return []
   const {unitId} = await readLastPosting(deps, view)
@@ -212,7 +215,8 @@ export async function buildHandoverMemo(deps: Deps, view: HandoverView) {
     ...buildMemorandumModel({
       title: `บันทึกส่งมอบงานของ ${from.name}`,
       day: today,
-      // Heads of offices and auditors address the memorandum to the governor.
+      // Address the memorandum to the head of the official's office. If the official is that head, or is an auditor,
+      // address it to the governor.
       to: head && !(post && head.startsWith(post)) ? head : formatOfficePosition('governor', names),
       from: await loadLetterhead(deps, deps.db, unitId),
       document: (await loadBodyWithCustomWording(deps.db, wording, from.officialId)) ?? document,

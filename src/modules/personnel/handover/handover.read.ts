@@ -38,8 +38,8 @@ export type HandoverRow = {
 }
 
 /**
- * A transfer made for a departure that was later cancelled or rescheduled. `item` is set if this type of responsibility
- * can be transferred back.
+ * A responsibility that was handed to a successor, although the official's departure was later cancelled or
+ * rescheduled. `item` is set if this type of responsibility can be handed back.
  */
 type OutdatedTransfer = {entry: ResponsibilityTransferRow; kind: ResponsibilityKind; item: Responsibility | undefined}
 
@@ -74,9 +74,9 @@ async function loadResponsibilityKinds(deps: Deps, caller: HandoverUser) {
 }
 
 /**
- * Picks the departure that an official's handover of work concerns: the next departure if it is near, otherwise the
- * latest. A past move to another office is ignored once the official has no responsibilities left from before it. A
- * temporary absence is treated like a move, because it also ends the official's roles.
+ * Chooses which of an official's departures their work is handed over for. An upcoming departure is chosen if it is
+ * near, and otherwise the latest one. An old transfer is ignored once no work from before it is left. A temporary
+ * absence counts as a transfer, because it also ends the official's roles.
  */
 export function findDepartureForHandover(all: readonly Departure[], notice: HandoverNotice | undefined, today: Day) {
   const hasLeftWork = (day: Day) => day === notice?.departsOn && notice.itemKeys !== '[]'
@@ -159,7 +159,8 @@ export async function readHandover(deps: Deps, caller: HandoverUser, officialId:
     ({kind, itemKey, secret, state}) =>
       kinds.has(kind) && !secret && state !== 'stays' && !rows.some(({key}) => key === itemKey),
   )
-  // Successions of an earlier handover are shown only in the audit trail.
+  // Show only the transfers of responsibility that belong to the official's latest departure. Transfers from an earlier
+  // departure appear only in the audit trail.
   const since = addDays(departure?.day ?? over.at(-1)?.fromDay ?? today, -handoverNoticeDays)
   const isCurrent = ({fromDay, departsOn}: ResponsibilityTransferRow) =>
     fromDay >= since || departsOn === (departure?.day ?? over.at(-1)?.departsOn ?? '')
@@ -180,8 +181,9 @@ export async function readHandover(deps: Deps, caller: HandoverUser, officialId:
 }
 
 /**
- * Builds the caller for the user who agreed to a transfer, or returns null if that user may no longer make it. A user
- * who leaves on the transfer date acts with the roles of the previous day.
+ * A scheduled handover of a responsibility runs with the permissions of the user who agreed to it. Returns that user as
+ * a `Caller`, or null if they are no longer allowed to do it. If that user leaves on the handover date, their roles
+ * from the day before still count.
  */
 export async function findTransferApproverCaller(
   deps: Deps,
@@ -194,8 +196,8 @@ export async function findTransferApproverCaller(
   const id = actor.officialId ?? ''
   const departures = listOfficialDepartures(await loadServiceTimeline(deps.db, id, 'expected'))
   const goes = id === from.officialId || departures.some(({day}) => day === fromDay)
-  // The start of the transfer date is counted back from now, because the `TODAY` override shifts dates but not
-  // timestamps.
+  // Compute the timestamp at which `fromDay` began as an offset from the start of the current day. Converting `fromDay`
+  // directly would be wrong under the `TODAY` override, which changes the app's date but not its timestamps.
   const began = addMs(startOfBangkokDay(deps.clock.now()), Date.parse(fromDay) - Date.parse(today))
   for (const each of goes
     ? [actor, {...actor, grants: await selectPreviousDayGrants(deps.db, recordedBy, fromDay, began)}]
@@ -220,9 +222,9 @@ export function canReadHandoverItemLabel(
 }
 
 /**
- * Lists the responsibilities that were transferred for a departure that was later cancelled or rescheduled, and whose
- * transfer the user may reverse or uphold. If `item` is missing, the handover page cannot reverse the transfer, and the
- * user only records the outcome.
+ * Lists the responsibilities that were handed to a successor for a departure that was later cancelled or rescheduled.
+ * Includes only transfers that this user may reverse or confirm. A transfer without `item` cannot be reversed on the
+ * handover page, so the user only records what happened.
  */
 export const listOutdatedTransfersToReview = (handover: Handover, person: HandoverUser): OutdatedTransfer[] =>
   handover.undone.filter(({entry, item}) => {
@@ -232,7 +234,10 @@ export const listOutdatedTransfersToReview = (handover: Handover, person: Handov
     return !entry.secret && (hasPassedIt || can(person.ability, 'correct', 'Official', {id, unitId}))
   })
 
-/** Calculates the form version for optimistic locking. It changes only when a succession of one of `rows` changes. */
+/**
+ * Calculates the handover form's version number, for detecting concurrent edits. It changes only when a transfer of one
+ * of the responsibilities in `rows` is added, changed or removed.
+ */
 export function calculateHandoverVersion(
   rows: readonly HandoverRow[],
   entries: readonly ResponsibilityTransferRow[],
@@ -246,8 +251,9 @@ export function buildHandoverView(handover: Handover, person: HandoverUser, hasT
   const {ability, actor} = person
   const {from, today, departure, departures} = handover
   const all = handover.rows.map((row) => ({...row, mayPass: row.item.mayPass(ability)}))
-  // A user who may transfer only a secret responsibility sees no other responsibilities. If that user proposed a
-  // successor for another one, colleagues would see the user's name and could infer that a secret case exists.
+  // `seesWhole` says whether the user sees the departing official's non-secret responsibilities. Being allowed to
+  // transfer a secret one is not enough. Otherwise that user could propose a successor for an ordinary one, and
+  // colleagues who saw the user's name could infer that a secret case exists.
   const seesWhole =
     canArrangeHandover(handover, person) ||
     all.some(({item, mayPass}) => mayPass && !item.secret) ||

@@ -67,7 +67,8 @@ export const handoverRoutes: PageRouteRegistrar = (router, deps) => {
         unitStatus: await readFormerUnitStatus(deps, view, translatorFor(ctx)),
       }
     },
-    // If the date is valid, `handle` reports unknown successor names together with the problems of the other rows.
+    // Check the successors' names here only if the date is invalid, because `handle` will not run then. Otherwise
+    // `handle` reports unknown names together with all other errors.
     check: async (input, view) =>
       input.fromDay ? [] : (await resolveHandoverChoices(deps.db, view, input, view.day)).problems,
     async handle(view, input, {ctx, version}): Promise<string> {

@@ -88,8 +88,8 @@ export const selectHandoverAccounts = (db: Reader, officialId: string) =>
     .execute()
 
 /**
- * Selects the role grants that an account had on the day before `day`. Includes grants that a job has ended since the
- * timestamp `began`, but never grants that a person revoked.
+ * Lists the role assignments that an account had on the day before `day`. An assignment that a background job ended at
+ * or after the timestamp `began` is still included. An assignment that a person revoked is never included.
  */
 export const selectPreviousDayGrants = (db: Reader, accountId: string, day: Day, began: string): Promise<Grant[]> =>
   db

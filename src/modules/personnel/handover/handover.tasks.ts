@@ -19,7 +19,8 @@ export const handoverTasks: ReadTasks = async ({db, clock}, {actor: {accountId}}
           values: {name: fullName(name), day: departsOn ?? ''},
         },
         href: handoverPath(officialId),
-        // The task is unlisted because a secret responsibility may be its only cause.
+        // Hide this task's notification email from the administrator's pages. The task may exist only because the
+        // departing official has a secret responsibility.
         unlisted: true,
         ...(step === 'waiting' && {tone: 'info'}),
       }

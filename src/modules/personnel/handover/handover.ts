@@ -20,11 +20,14 @@ export type ResponsibilityTransferRow = {
   itemKey: string
   secret: number
   /**
-   * The responsibility's Thai label, stored for a year because its module stops listing it after the transfer. Null for
-   * a secret responsibility.
+   * The Thai name of the responsibility being handed over, or null if it is secret. It is kept here for a year, because
+   * the module that supplied the name no longer lists the responsibility after the transfer.
    */
   label: string | null
-  /** The users who may read `label`, as JSON: for each account, the ids of the role grants that it must still have. */
+  /**
+   * The users who may read `label`, as JSON that lists role grant ids for each account. An account keeps its access
+   * only while it still has those grants.
+   */
   readers: string
   /** The official who takes over. Null if the responsibility ends or stays with its holder. */
   successorId: string | null
@@ -48,7 +51,10 @@ export type ResponsibilityTransferRow = {
 export type HandoverNotice = {
   officialId: string
   departsOn: Day | null
-  /** The keys of the responsibilities that the official still has from before the departure, as JSON. */
+  /**
+   * What the departing official has not yet handed over, as JSON. It holds the key of each responsibility that dates
+   * from before the departure.
+   */
   itemKeys: string
   /** The next `HandoverStep` for each account id, as JSON. */
   steps: string

@@ -98,7 +98,8 @@ async function prepareAdditions(
 }
 
 /**
- * The officials to change. Checks that they are as the preview saw them, and that the importer may still change them.
+ * Locks the officials whom an import updates, and prepares their changes. A row goes into `touched` instead if its
+ * official has changed since the preview, or if the user may no longer make the change.
  */
 async function prepareChanges(
   tx: Tx,

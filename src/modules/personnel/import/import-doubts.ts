@@ -38,7 +38,8 @@ function changedAt({field, after}: FieldChange, history: History, byPerson: bool
   const last = events.at(-1)
   if (!last || (!byPerson && last.type.endsWith('.imported'))) return
   if (last.type.endsWith('.corrected')) return last.at
-  // If the last change was not a manual correction, the workbook is suspect only when it would restore a former value.
+  // The field's last change was not a manual correction. In that case, question the workbook's value only if the field
+  // held that same value earlier, so that the import would undo a change.
   return events.some(({before}) => before?.[field] === after) ? last.at : undefined
 }
 
@@ -62,8 +63,9 @@ const maxOpenQuestions = 50
 const minQuestionsForBulkAnswer = 4
 
 /**
- * The input for checking doubtful values. `byPerson` is false for an unattended import, which has no preview and
- * protects only values that were last changed outside an import.
+ * The input for checking imported values that may be outdated or wrong. `byPerson` is false for an unattended import,
+ * in which no user sees a preview. Such an import protects a stored value from being overwritten only if it was last
+ * changed outside an import.
  */
 type Context = {answers: ImportAnswers; namesOf: WorkbookUnitNameLookup; today: Day; byPerson: boolean}
 
@@ -74,8 +76,8 @@ export function createDoubtfulValueChecker({answers, namesOf, today, byPerson}: 
   const answerTo = (id: string) => findAnswerChoice(choices, answers[id])?.value ?? null
 
   /**
-   * Records a question and returns whether the user chose the workbook's value. Without an answer, the register's value
-   * stays.
+   * Adds a question about whether to take a doubtful value from the spreadsheet. Returns true if the user has already
+   * chosen the spreadsheet's value. While the question is unanswered, the personnel register keeps its current value.
    */
   function isChosen(kind: Kind, id: string, column: string, asks: Message): boolean {
     const answer = answerTo(id) ?? answerTo(`${kind}:all`)
@@ -90,7 +92,8 @@ export function createDoubtfulValueChecker({answers, namesOf, today, byPerson}: 
     const column = cells.map(({field}) => personnelColumnHeading(field)).join(', ')
     const values = {name, column, before: side('before'), after: side('after'), at}
     const asks: Message = {key: kind === 'newer' ? 'import.doubt.newer' : 'import.doubt.salary', values}
-    // The id includes the official's version, so that an answer expires when the personnel file changes again.
+    // The question's ID includes the version of the official's record. If the record changes again, the user's earlier
+    // answer no longer matches and is ignored.
     const id = `${kind}:${row.row}:${changes[0]?.field}:${'stored' in row ? row.stored.version : 0}`
     const isTaken = isChosen(kind, id, column, asks)
     if (!isTaken) row.warnings.push({row: row.row, column, problem: {key: 'import.doubt.kept', values}})

@@ -25,7 +25,10 @@ type DraftContext = {
   namesOf: WorkbookUnitNameLookup
   /** The warnings from parsing the workbook, by row number. */
   warnings: ReadonlyMap<number, ImportRemark[]>
-  /** Whether the row is applied at once, so that the values of a new official need not be stored here. */
+  /**
+   * Set if the import is applied immediately. A new official's values then need not be saved in the preview row for
+   * later.
+   */
   atOnce?: boolean
 }
 

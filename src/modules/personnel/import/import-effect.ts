@@ -1,4 +1,5 @@
-// Writes what an import does to officials, with its events. Used by the page and by the command line.
+// Saves the new and changed officials of a personnel import, and records their audit events. Used by both the web
+// import and the command line.
 import {awaitStatements, type NewEvent, type Tx, type Writer, withDeferredIndexes} from '#core'
 import {changeOfficials, insertOfficials, type OfficialChange} from '../official/official-batch.store.ts'
 import {type OfficialRow, pickOfficialValues} from '../official/official-row.ts'

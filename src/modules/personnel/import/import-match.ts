@@ -35,8 +35,9 @@ import {hasChangesRequiringPersonnelOrder, listChangedCells, type WorkbookUnitNa
 import {importValueToPlainText} from './import-value.ts'
 
 /**
- * Rejects rows that would undo a change made by an order, or end an oversight officer's role. Only another order may
- * undo an order, and a workbook is often older than the latest orders. Runs no query if no row changes a guarded field.
+ * Rejects imported rows that would overwrite a value set by a personnel order, or end an oversight officer's role. A
+ * workbook is often older than the latest orders, and only another order may undo one. No query runs unless a row
+ * changes one of the fields involved.
  */
 async function rejectOrderConflicts(
   db: Reader,
@@ -55,7 +56,8 @@ async function rejectOrderConflicts(
     const problems = row.changes.filter(isGuarded).flatMap((change) => {
       const order = isControlledByOrders(change) && findOrderThatSetValue(change, lines.get(row.stored.id) ?? [])
       if (order) return buildCellProblems(row.row, change, describeOrderConflict(order), namesOf)
-      // The dates of birth and first appointment together determine when retirement ends a role.
+      // Check whether this change would end one of the official's roles. Apply changes to the birth date and the first
+      // appointment date together, because both affect when retirement ends a role.
       const next = {
         ...row.stored,
         ...pickChangedValues(affectsRetirement(change) ? row.changes.filter(affectsRetirement) : [change], 'after'),
@@ -72,8 +74,8 @@ async function rejectOrderConflicts(
 }
 
 /**
- * Whether a change affects a field that orders control. This includes the position's start date, because changing it
- * would replace the dated row that the order wrote.
+ * Whether an imported change touches a field that is set by personnel orders. The position's start date counts too,
+ * because changing it would replace the history row that an order created.
  */
 const isControlledByOrders = (change: FieldChange): boolean =>
   hasChangesRequiringPersonnelOrder([change]) || (change.field === 'positionSince' && change.before !== null)

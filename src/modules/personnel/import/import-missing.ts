@@ -1,4 +1,5 @@
-// The people in service whom a workbook leaves out. Their files stay as they are.
+// Finds the serving officials who are missing from an imported personnel workbook. The import leaves their personnel
+// files unchanged.
 import type {Ability, Reader, Translate} from '#core'
 import type {ImportRemark} from '#lib/tables'
 import {officialPath} from '../official/official.ts'
@@ -11,8 +12,9 @@ export const missingOfficialsMessageKey = 'import.missing.title'
 const maxNamed = 100
 
 /**
- * Lists the ids of serving officials who are missing from a workbook. `people` contains the blind indexes of the
- * workbook's national IDs. If the workbook covers less than half of the register, only its own offices are checked.
+ * Lists the IDs of serving officials who are in the register but not in an imported workbook. `people` holds the keyed
+ * hashes of the workbook's national IDs. A workbook with fewer than half of the officials is treated as partial, so
+ * only the offices that appear in it are checked.
  */
 export async function listMissingOfficialIds(
   db: Reader,

@@ -7,8 +7,8 @@ import type {Day} from '#thai'
 import {countOrderControlledChangeRows} from './import.store.ts'
 
 /**
- * An exceeded import limit: the number of rows that change fields reserved for orders, and the number that the office
- * allows.
+ * Describes an import that changes the position, pay or status of too many officials. Such changes normally need a
+ * personnel order. `rows` is the number of rows with such changes, and `allowed` is the office's limit.
  */
 export type ExceededImportChangeLimit = {rows: number; allowed: number}
 

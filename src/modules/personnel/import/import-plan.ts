@@ -17,7 +17,7 @@ import {personnelColumnHeading} from '../workbook/columns.ts'
 import type {ParsedOfficial, ParsedOfficialRow} from '../workbook/reading.ts'
 import type {FieldChange, OfficialValueField} from './import.ts'
 
-/** The values of an official that are compared with a row. */
+/** An official's stored values, against which a row of the imported workbook is compared. */
 type StoredOfficial = OfficialValues & {id: string; version: number}
 
 type PlannedRowBase = {row: number; nationalId: string; warnings: ImportRemark[]}

@@ -17,8 +17,8 @@ import type {PlannedRow} from './import-plan.ts'
 type Row = PlannedRow<OfficialRow>
 
 /**
- * The posting that a workbook row describes. If `isNew`, the position is looked up when the row is written; otherwise
- * the existing link to a position stays.
+ * An official's posting as described by one workbook row. If `isNew` is true, saving the row looks up the position in
+ * the position register. Otherwise the official stays linked to their current position.
  */
 type Posting = {row: Row; named: PositionReference; isNew: boolean}
 

@@ -1,4 +1,5 @@
-// A stored row of an import. Its content is encrypted; which columns it concerns can be queried.
+// How one spreadsheet row of a personnel import is stored. Its values are encrypted, but queries can still see which
+// columns the row affects.
 import {type Keys, readJson, sealBytes, unsealBytes} from '#lib'
 import type {CellProblem, ImportRemark} from '#lib/tables'
 import type {Day} from '#thai'
@@ -38,7 +39,10 @@ export const decryptImportRow = (
 ): ImportRowContent =>
   readJson<ImportRowContent>(unsealBytes(keys.file, encryptionPurpose(importId, row), sealed).toString('utf8'))
 
-/** A set of columns, with one bit for each in the order of the workbook, and one that marks a warning. */
+/**
+ * A bitmask of personnel workbook columns, in which bit 0 stands for the first column. The bits after the last column
+ * are flags, such as `importRowWarningBit`.
+ */
 export type ColumnBitmask = number
 
 const bits = new Map<string, ColumnBitmask>(
@@ -67,7 +71,10 @@ const changedByOrders = new Set<string>([
 export const hasChangesRequiringPersonnelOrder = (changes: readonly FieldChange[]): boolean =>
   changes.some(({field, before}) => before !== null && changedByOrders.has(field))
 
-/** Returns the bit of a workbook column, given its field name or heading, or 0 for an unknown name. */
+/**
+ * Returns the bit that represents a workbook column in a `ColumnBitmask` bitmask. `name` is the column's field name or
+ * heading. Returns 0 for an unknown name.
+ */
 export const findColumnBit = (name: string): ColumnBitmask => bits.get(name) ?? 0
 
 export const buildColumnSet = (names: Iterable<string>): ColumnBitmask => {

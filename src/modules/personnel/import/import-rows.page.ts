@@ -83,7 +83,8 @@ function readFilter(row: ImportTable, query: Query): RowFilter {
   const number = (input: string) => (/^\d{1,9}$/.test(input) ? Number(input) : 0)
   const sought = number(normaliseIdentifierNumber(text('q')))
   return {
-    // A search by row number uses the tab of all rows, because the row may have any outcome.
+    // When the user searches for a row number, default to the 'all' tab. The other tabs filter by import outcome and
+    // might hide that row.
     view: views.find((view) => view === text('view')) ?? (sought > 0 ? 'all' : firstView(row)),
     column: findColumnBit(text('column')) === 0 ? '' : text('column'),
     sought: sought > 0 ? String(sought) : '',
@@ -152,7 +153,10 @@ function countOf(row: ImportTable, view: View): number {
   return view === 'written' ? row.created + row.changed : row[view]
 }
 
-/** Whether a tab is shown. Empty tabs are hidden, and the combined tab needs both new and changed rows. */
+/**
+ * Whether to show a tab of the import's rows. The `all` tab always appears, and the others only if they have rows. The
+ * `written` tab combines new and changed rows, so it appears only if there are some of each.
+ */
 const isTabShown = (row: ImportTable, view: View): boolean =>
   view === 'all' || (view === 'written' ? row.created > 0 && row.changed > 0 : countOf(row, view) > 0)
 
@@ -169,7 +173,10 @@ const tabsOf = (row: ImportTable, current: View, t: Translate) => ({
 
 const searchOf = (id: string, {sought}: RowFilter) => ({action: importPath(id), q: sought, keep: []})
 
-/** Offers only the columns in which something changes or is refused. */
+/**
+ * Builds the drop-down that filters an import's changed or rejected rows by column. It lists only the columns that have
+ * a change or a rejected value.
+ */
 function filtersOf(row: ImportTable, {view, column}: RowFilter, t: Translate) {
   if (view !== 'changed' && view !== 'refused') return null
   const options = listWorkbookColumnsInBitmask(view === 'changed' ? row.columnsChanged : row.columnsRefused)

@@ -57,8 +57,9 @@ export async function buildNewImportRecord(
 }
 
 /**
- * Finds the unit that an import belongs to, whose other registrars may see the import. Returns null unless the
- * importing user maintains exactly one unit; the command line maintains all units.
+ * Finds the unit that owns an import. Other users who maintain that unit's personnel records may also see the import.
+ * Returns null if a signed-in user maintains no unit or several. This limit does not apply to the command line, which
+ * maintains all units.
  */
 const homeUnit = async ({db, actor}: Pick<Tx, 'actor'> & {db: Reader}): Promise<string | null> =>
   actor.kind === 'account' && listHrManagedUnitIds(actor).length !== 1

@@ -185,7 +185,10 @@ function buildDetails({row, fileName, t, lang}: ImportPageInput) {
   ]
 }
 
-/** The actions that are possible now, each with its consequences for the person to confirm. */
+/**
+ * Builds the buttons that are currently available on an import's page, such as apply or undo. Each comes with a
+ * description of its effects, which the user must confirm.
+ */
 function actionsOf({row, ability, tooMany, unanswered, t}: ImportPageInput, underWay: boolean) {
   const {created, changed, refused, version} = row
   const may = (verb: ImportAction) =>

@@ -57,7 +57,10 @@ export async function deleteImportRows(db: Writer, importId: string, atOnce: num
 
 export type ImportRowQuery = {
   outcomes: readonly ImportOutcome[]
-  /** Only rows concerning one of these columns; 0 for all rows. */
+  /**
+   * A bitmask of workbook columns. Only import rows that affect at least one of these columns are selected. Pass 0 to
+   * select all rows.
+   */
   touched: ColumnBitmask
   /** Only rows after this row number of the sheet. */
   after: number
@@ -94,8 +97,9 @@ export async function countOrderControlledChangeRows(db: Reader, importId: strin
 }
 
 /**
- * Selects the rows whose official has changed since the preview (`grown` is 0) or since the import was applied (`grown`
- * is 1), in sheet order. New officials have version 0 in a preview.
+ * Finds the import rows whose official has been changed by something other than the import, in sheet order. `grown` is
+ * how much the official's version should have risen since the preview: 0 before the import is applied, and 1
+ * afterwards. New officials have version 0 in a preview.
  */
 export async function selectConflictingImportRows(
   db: Reader,

@@ -60,7 +60,7 @@ export type ConflictingImportRow = {row: number; officialId: string}
  */
 export const importAbilities: DefineAbilities = ({actor, allow, has, units}) => {
   if (actor.accountId === null || !has(...personnelRegisterRoles)) return
-  // An import has no unit if the user who uploaded it maintained several units.
+  // Also allow imports whose `unitId` is null. It is null when the uploader was responsible for several units.
   const inScope = [{unitId: {$in: units(...personnelRegisterRoles)}}, {unitId: null}]
   allow(['read', 'preview', 'apply', 'reverse', 'remove'], 'Import', {accountId: actor.accountId, $or: inScope})
   if (has('hr-head')) allow(['read', 'reverse'], 'Import', {unitId: {$in: units('hr-head')}})

@@ -1,5 +1,5 @@
-// Undoes what was done to many officials at one instant: removes those who were added, and restores those who were
-// changed.
+// Queries that undo a personnel import. They delete the officials that it added, and restore the earlier values of
+// those that it changed.
 import {inBatches, insertMany, type Reader, type Writer} from '#core'
 import {newId} from '#lib'
 import type {Day} from '#thai'
@@ -59,7 +59,10 @@ export async function restoreOfficials(
   )
 }
 
-/** Supersedes the dated rows recorded at `since`, and reinstates the rows that they had superseded. */
+/**
+ * Undoes the changes made at the instant `since` to officials' posting, salary or status history. Rows added then are
+ * marked as superseded, and the rows that they replaced are inserted again.
+ */
 async function restoreDated(db: Writer, table: DatedTable, ids: string[], since: string, now: string): Promise<void> {
   const superseded = await supersededAt(db, table, ids, since)
   await db

@@ -10,9 +10,10 @@ declare module '#core' {
 }
 
 /**
- * An import. `fileName` is encrypted. `unitId` is the unit that the importing user maintains, or null if there are
- * several. `columnsChanged` and `columnsRefused` are bit sets of columns. `problems` (with the headings), `warnings`
- * (about the file) and `touched` (conflicting rows) are JSON.
+ * One import of a personnel workbook. `fileName` is encrypted. `unitId` is the unit that the uploader manages, or null
+ * if they manage several. `columnsChanged` and `columnsRefused` have one bit per workbook column. `problems` lists
+ * errors in the headings, `warnings` lists remarks about the file, and `touched` lists conflicting rows; all three are
+ * JSON.
  */
 export type ImportTable = {
   id: string

@@ -59,7 +59,8 @@ export async function determineLeaveApprover(
     from: request.askedOn,
     to: request.askedOn,
   })
-  // `heads` also includes people who act for the heads of other units, so the unit is compared too.
+  // If the applicant heads their own office, the governor approves the leave. Compare the unit as well, because `heads`
+  // also lists people who act as the head of a different unit.
   return heads.some(({officialId, unitId}) => officialId === person.id && unitId === unit.officeId)
     ? 'governor'
     : 'head'

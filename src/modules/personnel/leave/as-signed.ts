@@ -94,7 +94,9 @@ async function buildFormContent(deps: FormDeps, person: OfficialLeaveProfile, fo
     addressee: await loadLeaveApproverTitle(deps, deps.db, {...form, unitId}, await loadUnitDirectoryOnDate(deps.db)),
     statistics: statisticsOf(person, form, law),
     acting,
-    /** The position of the person who decided. Missing in snapshots stored by earlier releases. */
+    /**
+     * The job title of the person who approved or refused the leave. Snapshots saved by older Mukda releases lack it.
+     */
     deciderPost: acting ? [] : await deciderPost(deps, unitId, form),
     span: formatPrintedSpan(form, law.calendar),
     days: countLeaveDays(form, law.calendar, getFiscalYearDateRange(fiscalYearOf(form.fromDay))),
@@ -110,8 +112,9 @@ export const readSignedLeaveForm = createImmutableJsonReader(
 ) as ReadSignedLeaveForm
 
 /**
- * Builds the JSON snapshot for the column `asSigned`. When correcting the leave `before`, keeps its statistics if the
- * leave type and start date are unchanged.
+ * Builds the JSON snapshot of a leave form as it was signed, for the `asSigned` column. For a correction, pass the old
+ * row as `before`. If the leave type and start date are unchanged, only the period and its days are updated, and the
+ * form's statistics of earlier leave are kept.
  */
 export async function snapshotLeaveForm(
   deps: FormDeps,

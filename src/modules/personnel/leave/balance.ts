@@ -88,8 +88,9 @@ export const countLeaveDaysUsed = (
 type Bounds = {min: number; max: number}
 
 /**
- * Calculates a fiscal year's vacation entitlement: the new days (`fresh`) and the days carried over. `carried` is null
- * if the records give only a range from `min` to `max`.
+ * Calculates an official's vacation days for a fiscal year: those newly granted (`fresh`) and those `carried` over from
+ * earlier years. If the records cannot give the exact carry-over, `carried` is null and `min` and `max` give its
+ * possible range.
  */
 export function calculateVacationEntitlement(
   person: OfficialLeaveProfile,
@@ -116,8 +117,8 @@ export function calculateVacationEntitlement(
 }
 
 /**
- * Calculates the range of vacation days left on 30 September. The figure that the agency reported (`sent`) applies,
- * unless the recorded forms leave fewer days.
+ * Calculates the vacation days left on 30 September. Records may be incomplete, so the result is a range from `min` to
+ * `max`. If the agency reported a balance (`sent`), it is used, unless the leave recorded in Mukda gives a lower one.
  */
 export function calculateYearEndVacationLeft(
   person: OfficialLeaveProfile,
@@ -140,8 +141,9 @@ export function calculateYearEndVacationLeft(
 }
 
 /**
- * Calculates a fiscal year's balance of vacation, or of paid sick or personal leave. `isWhole` is false if an unknown
- * number of carried-over days may be added.
+ * Calculates a person's allowed, used and remaining days of vacation, paid sick leave or paid personal leave in a
+ * fiscal year. `isWhole` is false if the vacation days carried over from earlier years are unknown, so the real balance
+ * may be higher.
  */
 export function calculateLeaveBalance(
   person: OfficialLeaveProfile,
@@ -180,7 +182,8 @@ export function countUnbrokenLeaveDays(person: OfficialLeaveProfile, leave: Leav
 }
 
 /**
- * Lists the leave that shares a limit with the request, including the request. All forms for one birth share one limit.
+ * Lists the request together with the other leave that counts towards the same maximum length. For maternity and
+ * paternity leave, that is the leave for the same birth. For child-care leave, it is the adjoining leave.
  */
 function listLeaveSharingLimit(person: OfficialLeaveProfile, request: LeaveRequest, law: LeaveLaw): Leave[] {
   if (request.kind === 'child-care') return findAdjoiningLeave(person, request, law)
@@ -190,8 +193,8 @@ function listLeaveSharingLimit(person: OfficialLeaveProfile, request: LeaveReque
 }
 
 /**
- * Builds the facts on which the rules check a leave request. `earlier` is the person with only the leave that counts
- * before this request. The yearly limits are those of the request's start date.
+ * Builds the data that compliance rules need to check a leave request. `earlier` is a copy of `person` that holds only
+ * the leave counted before this request. The yearly limits are those of the fiscal year in which the leave starts.
  */
 export function buildLeaveRequestFacts(
   person: OfficialLeaveProfile,
@@ -209,8 +212,9 @@ export function buildLeaveRequestFacts(
     sumDaysOfLeaveRequests(earlier, kind, year, law) +
     countLeaveDays(request, law.calendar, getFiscalYearDateRange(year))
   const limit = toLeaveLimitKind(kind)
-  // An agency may report total leave days without entering the individual forms. Those extra days may have used up the
-  // balance that the entered forms leave.
+  // `spare` is the leave allowance that remains according to the individual leave records. The agency's reported totals
+  // may include further days that have no such record. If those days exceed `spare`, it is uncertain whether any
+  // allowance remains.
   const spare =
     isSickOrPersonalLeave(limit) || limit === 'vacation'
       ? calculateLeaveBalance(person, limit, year, law).days - daysInYear
@@ -233,8 +237,8 @@ export function buildLeaveRequestFacts(
 }
 
 /**
- * Builds the rule facts for a stored leave. All leave that starts earlier counts before it, regardless of when it was
- * recorded.
+ * Builds the values that compliance rules check for a saved leave record. Other leave counts as already taken if it
+ * starts earlier, even if it was entered later.
  */
 export function buildStoredLeaveFacts(person: OfficialLeaveProfile, leave: LeaveTable, law: LeaveLaw): Facts {
   const earlier = filterPersonLeave(person, (other) => firstHalfDayIndex(other) < firstHalfDayIndex(leave))

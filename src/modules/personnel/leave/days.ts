@@ -37,8 +37,8 @@ export const isConflictingLeave = (one: Leave, other: Leave) =>
   leaveSpansOverlap(one, other) && !interrupts(one, other) && !interrupts(other, one)
 
 /**
- * Adds to a vacation the approved sick or maternity leave that interrupts it. The stored vacation stays as signed, so
- * it is whole again if the other leave is withdrawn.
+ * Returns the leave with `gaps`: the approved sick or maternity leave that interrupts a vacation. The vacation's stored
+ * dates are never changed. If the interrupting leave is withdrawn, the vacation therefore counts in full again.
  */
 export const withLeaveInterruptions = <L extends Leave>(leave: L, all: readonly (Leave & {state: string})[]) => ({
   ...leave,
@@ -123,7 +123,10 @@ const minDaysBetweenBirths = 180
 
 type BirthLeave = Leave & {birthOn: Day | null}
 
-/** Selects the forms that have the same kind as a maternity or paternity leave and are for the same birth. */
+/**
+ * Given one maternity or paternity leave, returns the entries of `leaves` that have the same leave type and are for the
+ * same birth.
+ */
 export const filterLeaveForSameBirth = (leaves: readonly BirthLeave[], {kind, birthOn, fromDay}: BirthLeave) =>
   leaves.filter(
     (other) =>

@@ -28,16 +28,19 @@ export type HalfYearLeave = {
   leaveTimes: number | null
   lateTimes: number | null
   unexcusedDays: number | null
-  /** Calendar days of study, training or following a spouse, which are not service at work; 0 if none is recorded. */
+  /**
+   * The calendar days spent away for study, for training or to accompany a spouse. They do not count as time worked.
+   * The value is 0 if none are recorded.
+   */
   daysAway: number
   /**
-   * Totals that are lower than the recorded forms; absent if there are none. A contradicted `leaveDays` or `leaveTimes`
-   * is null.
+   * The leave totals reported by the agency that are lower than the sum of the recorded leave forms. Absent if there
+   * are none. If `leaveDays` or `leaveTimes` is listed here, that field is null.
    */
   contradictions?: LeaveTotalMismatch[]
   /**
-   * The agency's reported leave totals that may be outdated because more leave forms were entered afterwards.
-   * `recorded` is the amount that those forms add. Absent if there are none.
+   * Leave totals that may be out of date, because more leave forms were entered after the agency reported them. In each
+   * item, `recorded` is the amount on those later forms. Absent if no total is affected.
    */
   laterForms?: LeaveTotalMismatch[]
 }
@@ -48,7 +51,10 @@ export type HalfYearLeave = {
  */
 export type LeaveTotalMismatch = {figure: 'leaveDays' | 'leaveTimes' | 'daysAway'; sent: number; recorded: number}
 
-/** Counts a half-year's leave. `leaves` must include earlier maternity leave, because one birth has one allowance. */
+/**
+ * Counts an official's leave in a half-year. `leaves` must also include maternity leave from before that half-year,
+ * because all leave for the same birth shares one allowance of days.
+ */
 export function countHalfYearLeave(leaves: readonly LeaveTable[], calendar: Calendar, {from, to}: LeaveDateRange) {
   const law = editions.findLast((edition) => edition.from <= from) ?? editions[0]!
   const since = (leave: LeaveTable, day: Day) => countLeaveDays(leave, calendar, {from: day > from ? day : from, to})
@@ -82,8 +88,9 @@ export function sumLeaveFormFigures(leaves: readonly LeaveTable[], calendar: Cal
 }
 
 /**
- * Returns how much leave had been entered as individual forms when an agency's half-year total was saved. Earlier
- * releases did not store this figure, so it is then calculated from the forms entered before the total.
+ * An agency's half-year leave total can overlap with leave entered as individual records. This returns how much of that
+ * leave had been entered when the total was saved. Older Mukda versions did not store the figure, so it is then summed
+ * from the records that predate the total.
  */
 export function readLeaveIncludedInAgencyTotal(
   total: LeaveTotalTable,
@@ -103,8 +110,8 @@ export const parseLeaveStatementAuthorIds = ({makerIds}: {makerIds: string | nul
 type Sources = {leaves: readonly LeaveTable[]; total: LeaveTotalTable | undefined; isComplete: boolean}
 
 /**
- * Combines forms, totals and the agency's statement into an official's half-year figures. Pages, lists and the salary
- * round all use this calculation.
+ * Calculates an official's leave figures for a half-year. It uses the leave forms, the totals that the agency reported,
+ * and whether the agency declared its records complete. Pages, lists and the salary round all use this calculation.
  */
 export function calculateHalfYearLeave(
   {leaves, total, isComplete}: Sources,
@@ -112,8 +119,9 @@ export function calculateHalfYearLeave(
   half: LeaveDateRange,
 ): HalfYearLeave {
   const own = countHalfYearLeave(leaves, calendar, half)
-  // The figures are known if the agency declared its records complete, or if there is a form for leave that affects the
-  // salary increase. A vacation form alone does not show that the official took no sick leave.
+  // Having no recorded leave does not prove that the official took none. The totals count as known only if the agency
+  // declared its records complete, or if leave that affects the salary increase is recorded. Recorded vacation is not
+  // enough, because it says nothing about sick leave.
   const isKnown = (isComplete || own.days > 0) && own.isCountable
   const contradictions: LeaveTotalMismatch[] = []
   const laterForms: LeaveTotalMismatch[] = []
@@ -129,8 +137,9 @@ export function calculateHalfYearLeave(
   }
   const days = halfDaysToDays(total?.leaveHalves)
   const times = total?.leaveTimes ?? null
-  // If the reported days or occasions exceed the forms, some forms are missing, so the other figure cannot be derived
-  // from the forms.
+  // An agency can report leave as a number of days, a number of occasions, or both. If a reported number is higher than
+  // the entered leave forms show, some forms are missing. An unreported number then cannot be calculated from the
+  // forms.
   const lacksForms = (days ?? 0) > own.days || (times ?? 0) > own.times
   const figures = {
     leaveDays: days === null && lacksForms ? null : agreed('leaveDays', days, isKnown ? own.days : null),

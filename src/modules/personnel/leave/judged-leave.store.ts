@@ -112,14 +112,14 @@ async function scanLeave(db: Reader, law: LeaveLaw, day: Day): Promise<string[]>
 type Scan = {day: Day; lastEventId: string; ids: string[]}
 
 /**
- * Caches the latest leave scan of each database. A compliance check reads its batches inside transactions, where the
- * shared query cache is not used.
+ * Caches, for each database, the IDs of the leave records that need a compliance check. The shared query cache cannot
+ * be used, because the check reads inside transactions.
  */
 const scans = new WeakMap<object, Scan>()
 
 /**
- * Returns the ids after `after` of the leave to check. The first batch scans all leave, and later batches reuse that
- * scan until a relevant record or rule changes.
+ * Returns the IDs of the leave records that need a compliance check, starting after the ID `after`. The first call
+ * scans all leave. Later calls reuse that scan until a relevant record or rule changes.
  */
 async function scannedIdsAfter(db: Reader, after: string | null, law: LeaveLaw, day: Day): Promise<string[]> {
   const {adapter} = db.getExecutor()

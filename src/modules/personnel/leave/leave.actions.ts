@@ -59,9 +59,9 @@ type LeaveWithUnit = Pick<LeaveTable, 'officialId' | 'approver' | 'signedAs'> & 
 const levels = ['head', 'above', 'governor', 'department'] as const
 
 /**
- * Returns the rules on who may be named as the signer of a paper leave form: anyone at the level of authority stated in
- * `signedAs` or higher. Whether that level was high enough for this leave is checked separately, by the compliance rule
- * on delegation, which also reports a signer without authority.
+ * Returns who may be entered as the signer of a paper leave form: anyone at or above the level of authority in
+ * `signedAs`. It does not check whether that level may approve this leave. The compliance rule on delegation does that,
+ * and also reports a signer without authority.
  */
 export async function loadLeaveSigningAuthority(
   typing: SignerCheckContext,
@@ -113,7 +113,8 @@ async function recordApproverSignature(
     leave.decidedOn,
   )
   const power = {...(await loadLeaveSigningAuthority(buildRecordingContext(tx, deps), {...leave, unitId})), facts}
-  // The decision on a cancellation is recorded as a separate signature.
+  // Set `partId` if the decision is about cancelling the leave. Its signature is then stored separately from the one on
+  // the original request.
   const on = {subjectId: leave.id, unitId: leave.unitId, partId: leave.cancelFrom ? leave.id : null}
   const paper = {doneOn: leave.decidedOn ?? tx.today, signer: leave.decidedByName, paperNumber: null}
   await recordSignatureWithoutPageNotice(tx, deps, 'leave-decided', on, paper, {power, field})
@@ -379,9 +380,9 @@ async function lockPendingLeave(tx: Tx, id: string) {
 }
 
 /**
- * Adds an auditor's leave from the audit schedule under `id`, or updates it if `isThere`. The leave awaits the
- * governor's approval, and its page shows the rule results. The caller must check the permission, the version and that
- * the dates are free.
+ * Saves leave that was entered for an auditor on the audit schedule. Updates the leave `id` if `isThere` is true, and
+ * otherwise creates it. The leave then awaits the governor's approval, and its own page shows the compliance results.
+ * The caller must check the permission, the version and that the dates are free.
  * @throws Refusal `conflict` if the leave is already decided
  */
 export async function saveScheduledLeave(

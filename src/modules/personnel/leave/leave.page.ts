@@ -1,4 +1,4 @@
-// The page of one leave, and its form on paper.
+// Builds the detail page of a leave request and its printable form.
 
 import {type Caller, type Deps, type Translate, translator} from '#core'
 import {findOfficeHolderOn} from '#services/approvals'
@@ -182,7 +182,10 @@ export async function leavePage(deps: Deps, caller: Caller, row: LeaveRow, lang:
   }
 }
 
-/** Returns the warnings and unmet rules on a waiting request's page, for an approver who sees only its printed form. */
+/**
+ * Lists the warnings and unmet rules for a leave request that awaits approval. The request's page shows them too, but
+ * the approver may see only the printed leave form.
+ */
 export async function listLeaveWarningsForSigner(deps: Deps, row: LeaveRow, readerLang: Lang): Promise<DocumentNote[]> {
   if (row.state !== 'waiting') return []
   const person = (await loadOfficialLeaveProfiles(deps.db, [row.officialId])).get(row.officialId)!

@@ -72,8 +72,8 @@ import {canDecideLeave, canSeeLeaveReason, hasLeavePermission, isLeaveAwaitingDe
 const fields = {...leaveCountFields, ...leaveKindFields}
 
 /**
- * Parses the query of the day counter. Invalid input throws for an API client, is shown beside the fields on a page,
- * and is ignored in the live preview, where a date may be half typed.
+ * Parses the query string of the leave day calculator. Invalid input throws for an API client, and is returned as field
+ * errors for a full page. The live preview shows no errors, because a date may be only half typed.
  */
 function parseCountQuery(ctx: Ctx) {
   const query = parseQueryParams(ctx)

@@ -19,7 +19,7 @@ import type {LeaveTable} from './tables.ts'
 export const leaves = withEvents('officialLeave', {
   subject: 'OfficialLeave',
   event: 'personnel.leave',
-  // The reason stays out of the audit trail, which has more readers than may know the reason.
+  // The reason for the leave is not logged, because some users who can read the audit trail are not allowed to know it.
   unlogged: ['reason', 'approvedHalves', 'asSigned'],
   say: {startsAtNoon: Boolean, endsAtNoon: Boolean, cancelFromNoon: Boolean, hasCertificate: Boolean},
 })
@@ -68,8 +68,9 @@ const withOfficial = (db: Reader) =>
 export const selectReadableLeave = (db: Reader, ability: Ability) => withOfficial(db).where(readable(ability))
 
 /**
- * Selects leave with the official's name and unit. Callers must add a selective condition: `rows` is kept from using an
- * index, or the database would start from every visible official.
+ * Selects leave records with each official's name and unit. The permission filter `rows` is prevented from using an
+ * index, because the database would otherwise go through every visible official first. Callers must therefore add their
+ * own narrow filter, such as an ID or a date.
  */
 const selectLeaveWithNames = (db: Reader, rows: SqlCondition) =>
   withOfficial(db)

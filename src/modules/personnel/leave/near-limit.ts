@@ -1,5 +1,5 @@
-// A fast pre-filter for the compliance check, so that most finished leave can be skipped without loading the official's
-// whole record.
+// Quickly picks out the leave that might exceed a legal limit. The compliance check can then skip most past leave
+// without loading the official's whole record.
 import {addMonths, type Day, fiscalYearOf, fiscalYearStart} from '#thai'
 import {
   countLeaveCalendarDays,
@@ -13,8 +13,8 @@ import type {LeaveLaw} from './law.ts'
 import {isMedicalLeaveKind} from './leave.ts'
 
 /**
- * The service details that the filter needs. `latestStartOn` is an upper bound for the start date of the official's
- * unbroken service.
+ * The details of an official's employment that `filterLeaveNearLimit` needs. The official's continuous service began on
+ * or before `latestStartOn`.
  */
 type Service = {personnelType: string; latestStartOn: Day}
 

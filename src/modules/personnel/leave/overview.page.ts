@@ -37,8 +37,8 @@ export const canSeeOthersLeave = (ability: Ability) =>
   canSome(ability, 'record', 'OfficialLeave') || canSome(ability, 'decide', 'OfficialLeave')
 
 /**
- * Builds the tabs of the leave pages. The totals tab opens a half-year until two months after its end, because agencies
- * submit their totals around that time.
+ * Builds the tabs of the leave pages. The totals tab keeps linking to the previous half-year for two months after it
+ * ends, because agencies submit their totals around then.
  */
 export const leaveTabs = (current: 'today' | 'year' | 'totals', today: Day, t: Translate) =>
   Object.entries({

@@ -24,8 +24,8 @@ export type OfficialLeaveProfile = {
   /** The periods served outside the province. They count as service, but leave taken then is known only from totals. */
   elsewhere?: readonly ServiceBreak[]
   /**
-   * The postings in date order. `complete` lists the start dates of the half-years whose leave records the posting's
-   * agency has declared complete.
+   * The official's postings in date order. An agency can declare that all its leave for a half-year has been entered.
+   * `complete` holds the start dates of those half-years for the posting's agency.
    */
   postings: readonly (Database['officialPosting'] & {complete: readonly Day[]})[]
   /** The approved and pending leave of all years, sorted by start date. */
@@ -46,8 +46,8 @@ export const filterPersonLeave = (
 })
 
 /**
- * Returns a copy of the person without the leave `id`, which is being edited, and without any interruption that it
- * causes in a vacation.
+ * Returns a copy of a person's leave data without the leave `id`, which is being edited. If that leave interrupted a
+ * vacation, the interruption is removed too.
  */
 export function omitLeaveFromPerson(person: OfficialLeaveProfile, id: string | undefined): OfficialLeaveProfile {
   const others = person.leaves.filter((leave) => leave.id !== id)
@@ -137,7 +137,8 @@ export const countVacationDaysWithoutForms = (person: OfficialLeaveProfile, year
   }, 0)
 
 /**
- * Counts the days in a year's agency totals that no leave form accounts for. It is unknown whether they were sick or
+ * Counts the leave days that an agency reported for a person beyond their recorded leave requests in a year. For
+ * example, a reported total of 10 days with 7 days of requests gives 3. It is unknown whether those days were sick or
  * personal leave.
  */
 export const countLeaveDaysWithoutForms = (person: OfficialLeaveProfile, year: number, calendar: Calendar): number =>

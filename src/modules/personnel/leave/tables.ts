@@ -5,13 +5,15 @@ declare module '#core' {
   interface Database {
     officialLeave: LeaveTable
     officialLeaveTotal: LeaveTotalTable
-    /** An agency has stated that all leave, lateness and absence of its people in that half-year is recorded. */
+    /**
+     * An agency's declaration that all leave, lateness and absence of its staff has been recorded for one half-year.
+     */
     leaveStatement: Recorded & {
       unitId: string
       halfYearFrom: Day
       /**
-       * The official IDs, as JSON, of the person who declared the leave records complete, as long as no second person
-       * has done so. The declaration does not cover that person's own leave.
+       * Identifies the person who declared the leave records complete, as a JSON list of their official IDs. The
+       * declaration does not cover that person's own leave. Null once a second person has made the same declaration.
        */
       makerIds: string | null
     }
@@ -72,9 +74,15 @@ export type LeaveTotalTable = Recorded & {
   lateTimes: number | null
   unexcusedHalves: number | null
   daysAway: number | null
-  /** The sums of the approved leave forms at the time when each total was last saved, as JSON. */
+  /**
+   * For each leave total in this row, what the approved leave forms added up to when that total was last saved. Stored
+   * as JSON.
+   */
   formsIncluded: string | null
   vacationHalves: number | null
-  /** The half days of vacation left on 30 September. Set only for the half-year that ends on that date. */
+  /**
+   * The vacation left on 30 September, counted in half days, so 5 means 2.5 days. Set only for the half-year that ends
+   * on that date.
+   */
   vacationLeftHalves: number | null
 }

@@ -142,9 +142,9 @@ async function mayRecord({db, ability}: Tx, official: {id: string; unitId: strin
 }
 
 /**
- * Saves the half-year totals present in `input`; null clears a figure. Saving a figure, even unchanged, confirms that
- * it includes the forms approved so far. `version` is null for a workbook import, whose preview shows the returned
- * `notes`.
+ * Saves an official's leave totals for a half-year. A figure omitted from `input` is kept, and null clears it. Saving a
+ * figure, even unchanged, confirms that it includes all leave requests approved so far. A workbook import passes a null
+ * `version` and shows the returned `notes` in its preview.
  * @throws Refusal `not-found` or `conflict`
  */
 export async function saveLeaveTotal(
@@ -213,8 +213,8 @@ function buildPreviewNotes(
 }
 
 /**
- * Whether a workbook row may be matched to this official. The uploading user's own record matches too, so that the user
- * learns why that row is skipped.
+ * Whether an imported row of leave totals may be matched to this official. Normally the user must be allowed to record
+ * the official's leave. The user's own row is also matched, so that the import can explain why it skips that row.
  */
 async function canMatchOfficial(tx: Tx, id: string, halfYearFrom: Day): Promise<boolean> {
   const official = await lockOfficial(tx, id)
@@ -222,8 +222,8 @@ async function canMatchOfficial(tx: Tx, id: string, halfYearFrom: Day): Promise<
 }
 
 /**
- * Parses the totals in a workbook row, adding up separate sick and personal leave. `hasGap` is true if one of the added
- * cells is empty.
+ * Parses the leave totals in a workbook row. If sick leave and personal leave are in separate columns, they are added
+ * together. `hasGap` is true if one of those cells is empty.
  * @throws Refusal `invalid`
  */
 function parseRowFigures({values, written}: TableRow) {
@@ -242,7 +242,8 @@ function parseRowFigures({values, written}: TableRow) {
       if (lacking ? stated < sum : stated !== sum) throw invalidField(total, 'leaveTotal.problem.otherSum', {sum})
       continue
     }
-    // Both columns are required: only the sum is stored, so a missing leave type would count as zero.
+    // Without a total, the row needs a figure for both types of leave. Only their sum is stored, so a missing type
+    // would silently count as zero.
     if (lacking) throw invalidField(lacking[0], 'leaveTotal.problem.bothKinds')
     hasGap ||= parts.some(([name]) => cleanCell(written[name]) === '')
     texts[total] = String(sum)
@@ -253,8 +254,8 @@ function parseRowFigures({values, written}: TableRow) {
 }
 
 /**
- * Builds the upload handler for a workbook of leave totals. Nothing is imported if any cell is invalid, and figures
- * without a column stay unchanged.
+ * Builds the upload handler for a workbook of leave totals. If any cell is invalid, nothing is imported. If the
+ * workbook has no column for one of the totals, the stored value is kept.
  * @throws Refusal `forbidden`
  */
 export async function createLeaveTotalsImportHandler(

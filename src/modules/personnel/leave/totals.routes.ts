@@ -55,8 +55,8 @@ function requireRecordableHalfYear(ctx: Ctx): LeaveDateRange {
 
 async function officesFor({db}: Deps, ctx: Ctx, action: 'read' | 'record') {
   const {ability} = ctx.state.caller
-  // Include agencies closed since the half-year began: a merged agency remains responsible for its last half-year's
-  // leave, although its staff are listed under its successor.
+  // When recording leave, also offer agencies that closed after the half-year began. An agency that was merged into
+  // another must still report its last half-year, although its staff are now listed under the other agency.
   const since = action === 'record' ? requireHalfYear(ctx).from : undefined
   return leaveAgencyOptions(await unitDirectory(db), (unit) => can(ability, action, 'OfficialLeave', unit), since)
 }

@@ -32,7 +32,10 @@ export const hasLeavePermission = (
 export const canDecideLeave = (ability: Ability, row: LeaveWithUnit, directory: UnitDirectory) =>
   can(ability, 'decide', 'OfficialLeave', {id: row.officialId, unitId: findLeaveApprovingUnit(row, directory)})
 
-/** Finds the highest approval authority that the user has over the official, for a decision made on screen. */
+/**
+ * Finds the highest level at which the user may decide this leave request in Mukda. Tries `governor`, then `above`,
+ * then `head`, and returns null if none is permitted.
+ */
 export const findLeaveSignerCapacity = (ability: Ability, row: LeaveWithUnit, directory: UnitDirectory) =>
   (['governor', 'above', 'head'] as const).find((approver) => canDecideLeave(ability, {...row, approver}, directory)) ??
   null

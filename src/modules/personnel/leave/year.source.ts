@@ -21,8 +21,8 @@ type Row = LeaveTablePerson & {figures?: ReturnType<typeof calculateLeaveYearFig
 const summedFigures = ['sick', 'personal', 'vacation', 'other'] as const
 
 /**
- * Reads everybody in the leave table, with the leave figures of `year` unless that is null.
- * `_law` is only part of the cache key, so that a change to the office's rules invalidates the cached rows.
+ * Loads all officials for the leave overview, with their leave figures if `year` is given. `_law` is unused except in
+ * the cache key, so that the rows are reloaded when the office's rules change.
  */
 const readAllRows = cached(
   async (db, deps: Deps, ability: Ability, q: string, unit: string, year: number | null, _law: unknown[]) => {

@@ -113,7 +113,10 @@ async function compare(
   )
 }
 
-/** Lists the serving officials whom the export should contain but does not. */
+/**
+ * Lists the serving officials who are in Mukda's register but missing from the exported staff list that it is being
+ * compared with. Unless `covers` is 'all', only offices and staff categories that appear in that list are checked.
+ */
 function listMissingFromExport(
   registered: OfficialRow[],
   read: {ours: OfficialRow | undefined}[],
@@ -147,8 +150,8 @@ export async function removeComparison(tx: Tx, id: string): Promise<void> {
 }
 
 /**
- * Withdraws a comparison whose differences were decided wrongly, so that it can be repeated. Corrections already made
- * to personnel files remain.
+ * Deletes a comparison of the personnel register with an uploaded file, so that it can be run again. Used when its
+ * differences were resolved wrongly. Corrections already made to personnel files remain.
  */
 export const comparisonWithdrawal = comparisons.withdrawal({
   action: 'edit',

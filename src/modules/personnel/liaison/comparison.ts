@@ -77,7 +77,10 @@ export function buildComparisonImportFormat(
   }
 }
 
-/** Values as texts: days as `YYYY-MM-DD`, pay in satang, '' for none. */
+/**
+ * An official's field values as strings, for comparison with an external system's export. Dates are `YYYY-MM-DD`, pay
+ * is in satang, and an empty value is ''.
+ */
 export type ComparedValues = Partial<Record<ComparedField, string>>
 
 /**
@@ -156,7 +159,8 @@ export function matchesExternalValue(
   if (field === 'unitId') return ours === theirs || directory.get(ours)?.officeId === theirs
   if (field === 'positionLevel' && theirs.startsWith(' ')) return ours.endsWith(theirs)
   if (field === 'positionNumber') return normaliseIdentifierNumber(ours) === theirs
-  // DPIS may hold only the level of education, without the name of the degree.
+  // Accept a match on the level of education alone. The national personnel system (DPIS) may store just the level,
+  // whereas Mukda's value continues with the name of the degree.
   if (field === 'education' && ours.startsWith(`${theirs} `)) return true
   return ours === theirs || isSameNormalisedText(ours, theirs)
 }

@@ -40,9 +40,9 @@ type Decision = {right: 'ours' | 'theirs'; since: Day | null; [unusualConfirmati
 const maxCorrectedFiles = 200
 
 /**
- * Decides the selected differences in favour of the register or the export, all or none. Users cannot decide
- * differences about themselves. `input.since` is the date on which position, pay or status changed; without it, the
- * change is a correction of a mistake.
+ * Resolves the selected differences between the personnel register and an external system's export, by recording which
+ * side is right. Either all are resolved or none. Users cannot resolve differences about themselves. `input.since` is
+ * the date on which position, pay or status changed; without it, the old value is treated as a mistake.
  * @returns the number of differences decided
  * @throws Refusal `not-found`, `conflict` or `invalid`
  */
@@ -58,7 +58,8 @@ export async function decideDifferences(tx: Tx, keys: Keys, id: string, about: s
 }
 
 /**
- * Marks the selected differences as entered in DPIS or SEIS, or removes that mark if `from` is 'keyed'.
+ * Marks the selected differences as fixed in the external personnel system (DPIS or SEIS). If `from` is 'keyed', they
+ * are already marked, and the mark is removed instead.
  * @returns the number of differences changed
  * @throws Refusal `conflict`
  */
@@ -121,7 +122,10 @@ async function applyExportValues(
   if (problems.length > 0) throw invalid(question ? [...problems, question] : problems)
 }
 
-/** Converts a refusal from the official's form into problems that name the person. */
+/**
+ * Converts the errors from saving an official's personnel file into messages for the comparison page. Each message
+ * names the official.
+ */
 function describeRefusal({name, about}: ComparisonDifference, {problems, reason: message}: Refusal): Problem[] {
   const own = problems.filter(({field}) => field !== unusualConfirmationField)
   const all = (own.length > 0 ? own : [{field: '', message}]).map(({field, message}) => {
@@ -219,9 +223,9 @@ export async function listOrderLinesForExternalEntry(
 }
 
 /**
- * Marks entries of an order as entered in DPIS or SEIS, or removes that mark if `from` is 'keyed'. Without `ticks`,
- * applies to all entries.
- * @returns the number of entries changed
+ * Marks an order's lines as entered in the external personnel system (DPIS or SEIS). If `from` is 'keyed', removes the
+ * mark instead. `ticks` selects the lines, and defaults to all of them.
+ * @returns the number of lines changed
  */
 export async function toggleOrderLinesEnteredExternally(
   tx: Tx,

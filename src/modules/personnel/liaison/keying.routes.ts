@@ -1,5 +1,5 @@
-// The lists of what must be entered manually in DPIS and SEIS: orders, the entries of one order, and differences where
-// the register is correct.
+// Pages that list what must be retyped into the external personnel systems DPIS and SEIS. They list orders, the lines
+// of one order, and mismatches for which Mukda has the correct value.
 import {type Action, can, canSome, type Deps, type Subject, type Translate} from '#core'
 import {notFound} from '#lib'
 import {formatDay, fullName} from '#thai'
@@ -230,7 +230,8 @@ async function differencesPage(ctx: Ctx, deps: Deps, shown: ShownForm) {
   }
   const items = rows.map((row) => {
     const file = people.get(row.officialId ?? '')
-    // Show the personnel file's current value for entry, rather than the value at the time of the comparison.
+    // If the value still has to be typed into the external system, show what the personnel file says now. The file may
+    // have changed since the two systems were compared.
     const isNow = state === 'toKey' && file !== undefined && can(ability, 'export', 'Official', file)
     const {cells, ...who} = buildComparisonDifferenceRow(
       isNow && isComparedField(row.about) ? {...row, ours: readComparedRegisterValue(file, row.about)} : row,

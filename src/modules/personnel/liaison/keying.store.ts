@@ -42,7 +42,10 @@ export const listOrdersAwaitingDataEntry = (db: Reader, ability: Ability) =>
  */
 const cachedPendingOrders = cached((db: Reader) => selectPendingOrders(db).selectAll().execute())
 
-/** Lists the orders that the user must still enter in DPIS or SEIS, unsorted, from a cache that all users share. */
+/**
+ * Lists the personnel orders that the user still has to copy into the central HR systems (DPIS or SEIS). The list is
+ * unsorted, and comes from a cache shared by all users.
+ */
 export const listCachedOrdersForExternalEntry = async (db: Reader, ability: Ability) =>
   (await cachedPendingOrders(db)).filter((order) => can(ability, 'draft', 'Order', order))
 

@@ -23,8 +23,8 @@ export const externalPersonnelSystems = ['DPIS', 'SEIS'] as const
 export const staffComparisonScopes = ['named', 'all'] as const
 
 /**
- * Registrars may compare the personnel files that they maintain. The province's HR staff handle the Commission's
- * letters.
+ * Users who maintain personnel files may compare those files with an export from an external personnel system. The
+ * province's HR staff may read and edit the Civil Service Commission's letters.
  */
 export const liaisonAbilities: DefineAbilities = ({allow, has, units, provinces}) => {
   if (has(...personnelRegisterRoles))
@@ -57,8 +57,8 @@ const sections: {label: string; href: string; subject: Subject; action?: Action}
 ]
 
 /**
- * The tab for the Civil Service Commission's courses, which are recorded with their participants among the year's other
- * courses.
+ * The tab for the Civil Service Commission's training courses. It links to the staff development pages, where these
+ * courses and their participants are recorded like any other course.
  */
 const courses = {label: 'liaison.courses', href: '/duties/development'}
 

@@ -25,11 +25,11 @@ type Comparison = Recorded & {
 }
 
 /**
- * A difference between the personnel register (`ours`) and an export from a central HR system (`theirs`). `about` is a
- * field name, 'onlyHere' (the person is only in the register), 'onlyThere' (only in the export, with the row encrypted
- * in `personSealed`) or 'unread' (an unreadable row, with the problems in `theirs`).
- * An 'open' difference becomes 'corrected' if the export was right. Otherwise it becomes 'toKey', and then 'keyed' once
- * HR has typed the register's value into the other system.
+ * One difference between the personnel register (`ours`) and an export from a central HR system (`theirs`). `about` is
+ * normally the name of the field that differs. It is 'onlyHere' if the person is missing from the export. It is
+ * 'onlyThere' if the person is missing from the register, and `personSealed` then holds the encrypted row. It is
+ * 'unread' for an unreadable row, whose errors are in `theirs`. `state` goes from 'open' to 'corrected' if the export
+ * was right. If the register was right, it goes to 'toKey', and to 'keyed' once HR has updated the other system.
  */
 export type ComparisonDifference = {
   id: string

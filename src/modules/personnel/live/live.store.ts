@@ -40,7 +40,10 @@ export async function listProvinceStaffOnDate(db: Reader, provinceId: string, da
   return day < today ? applyPostingsOnDate(db, staff, day) : staff
 }
 
-/** Reads today's posts. A post is held only by a member of staff, so a retiree's post is vacant even without an order. */
+/**
+ * Lists the province's positions and whether each is filled today. Only officials still in service count. A retiree's
+ * position is therefore vacant, even if no order has recorded the retirement.
+ */
 export async function listPositionOccupancy(db: Reader, provinceId: string, today: Day) {
   const staff = await listProvinceStaffOnDate(db, provinceId, today, today)
   const heldIds = new Set(staff.map(({positionId}) => positionId))

@@ -50,7 +50,8 @@ export const provinceStructurePage: LivePage = async (context) => {
     {text: t('yearTold.structure.lead', {province: above(provinceId)?.name ?? '', day})},
     ...(groups.length > 0 ? [ofGroups] : []),
   ]
-  // An empty personnel register does not mean that the offices have no staff.
+  // If no officials have been entered in the register, list the offices without staff counts. Zeros would wrongly
+  // suggest that they have no staff.
   if (staff.length === 0)
     return [...outline, {table: {head: [t('yearTold.structure.office')], rows: offices.map(({name}) => [name])}}]
   return [

@@ -13,8 +13,8 @@ import {leftServiceStatus} from './official-status.ts'
 
 /**
  * Withdraws a mistaken posting, salary or status row from an official's file.
- * @throws Refusal `not-found` or `forbidden`; `conflict` if the row is the first of its kind or was written by an
- * order, or if the previous position is no longer available
+ * @throws Refusal `not-found` or `forbidden`; `conflict` if it is the official's first such row, if a personnel order
+ * wrote it, or if the position that the official would return to is no longer available
  */
 export async function withdrawDatedRow(tx: Tx, officialId: string, rowId: string, reason: string): Promise<void> {
   const row = orNotFound(await lockVisibleOfficial(tx.db, tx.ability, officialId))

@@ -107,9 +107,10 @@ const newDatedRow = (officialId: string, validFrom: Day | null, {now}: Times): O
 export type OfficialChange = {row: OfficialRow; values: OfficialValues; positionId?: string | null}
 
 /**
- * Changes officials whose rows are locked. A posting counts from `positionSince` if that is known; pay and status
- * count from today. Dated rows for the same days are superseded.
- * @returns the rows as they are now
+ * Updates several officials and their history. The caller must have locked their rows. A new posting starts on
+ * `positionSince` if that is known, while a new salary or status starts today. Existing history rows for the same dates
+ * are superseded.
+ * @returns the updated rows
  */
 export async function changeOfficials(db: Writer, changes: OfficialChange[], times: Times): Promise<OfficialRow[]> {
   const named = ({row, values}: OfficialChange) => ({...values, positionId: row.positionId})
@@ -172,7 +173,10 @@ async function changeStatuses(db: Writer, changes: OfficialChange[], times: Time
 
 type DatedTable = 'officialPosting' | 'officialSalary' | 'officialStatus'
 
-/** Marks the officials' dated rows that start today or later as superseded, except pending rows. */
+/**
+ * Marks the officials' posting, salary or status rows that start today or later as superseded. Scheduled changes that
+ * have not been applied yet (`pending`) are left alone.
+ */
 async function supersedeFrom(db: Writer, table: DatedTable, changes: OfficialChange[], {now, today}: Times) {
   const ids = changes.map(({row}) => row.id)
   await inBatches(ids, (batch) =>
@@ -209,8 +213,8 @@ async function changePostings(
     const known = inForce.get(row.id) ?? []
     const moves = isMove(change)
     const from = postingStartDate(values, times) ?? (moves ? times.today : (known[0]?.validFrom ?? null))
-    // If only the start date was corrected, replace the latest posting. In any case, replace the postings that start on
-    // or after the new start date.
+    // The new posting replaces all postings that start on or after its start date. If the official did not move and
+    // only that date was corrected, it replaces the latest posting too.
     const replaced = known.filter(
       ({validFrom}, at) => (!moves && at === 0) || (validFrom !== null && from !== null && validFrom >= from),
     )

@@ -3,7 +3,7 @@ import type {OfficialHistoryKind, StatusRow} from './official-file.store.ts'
 import {type OfficialRow, type OfficialValues, postingFields, readOfficialField} from './official-row.ts'
 import {leftServiceStatus} from './official-status.ts'
 
-/** The fields that each kind of dated row holds. */
+/** The fields stored in each of an official's three histories: posting, salary and status. */
 export const fieldsByDatedKind = {
   posting: [...postingFields, 'positionSince'],
   salary: ['salary'],
@@ -44,7 +44,10 @@ export const loggedOfficialFields = [
 
 const flags = new Set(['probationExtended', 'probationExtendedAgain', 'absenceExcused'])
 
-/** A value as events store it: flags as true and false. */
+/**
+ * Returns one field of an official in the form that the audit trail stores. Yes/no columns are converted from 1 and 0
+ * to true and false.
+ */
 export function toLoggedOfficialValue(
   field: (typeof loggedOfficialFields)[number],
   row: OfficialRow,
@@ -67,8 +70,9 @@ export const isDepartureStatusRow = ({status, supersededAt}: StatusRow): boolean
   status === leftServiceStatus && supersededAt === null
 
 /**
- * Lists the valid dated rows that have taken effect and can be withdrawn. The earliest is excluded, because a file
- * always needs one row. `rows` must be sorted newest first.
+ * Lists the rows of an official's posting, salary or status history that can be withdrawn. These have taken effect and
+ * are not superseded. The oldest is excluded, because the history must always keep one row. `rows` must be sorted
+ * newest first.
  */
 export const listWithdrawableDatedRows = (rows: readonly OfficialHistoryRow[]): OfficialHistoryRow[] =>
   rows.filter(({pending, supersededAt}) => pending === 0 && supersededAt === null).slice(0, -1)

@@ -63,12 +63,15 @@ type FileRow =
   | {kind: 'former'}
 
 /**
- * An official's dated rows. `papers` says whether any orders, certificates or merged former files exist, regardless of
- * the user's permissions.
+ * An official's posting, salary and status history. `papers` says which related records exist: orders, certificates, or
+ * duplicate files merged into this one. It ignores the user's permissions.
  */
 type FileRows = {rows: OfficialHistoryRows; papers: Set<'order' | 'certificate' | 'former'>}
 
-/** The dated rows of an official that begin by a day, latest first, including those that were superseded. */
+/**
+ * Loads an official's posting, salary and status history, latest first. Only rows that take effect on or before `until`
+ * are loaded. Superseded rows are included.
+ */
 export async function loadPersonnelFileRows(db: Reader, officialId: string, until: Day = endOfTime): Promise<FileRows> {
   const rows: OfficialHistoryRows = {posting: [], salary: [], status: []}
   const papers: FileRows['papers'] = new Set()
@@ -103,7 +106,7 @@ export async function loadPersonnelFileRows(db: Reader, officialId: string, unti
 export const loadOfficialDatedRows = async (db: Reader, officialId: string): Promise<OfficialHistoryRows> =>
   (await loadPersonnelFileRows(db, officialId)).rows
 
-/** Officials with a recorded change whose day has come, in order of id. */
+/** Returns the sorted IDs of officials whose personnel file has a pending change effective today or earlier. */
 export async function listOfficialsWithDueChanges(db: Reader, today: Day): Promise<string[]> {
   const found = new Set<string>()
   for (const table of Object.values(officialHistoryTables)) {

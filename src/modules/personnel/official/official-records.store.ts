@@ -1,4 +1,5 @@
-// Officials for the trail, for files and for other modules: which of them a reader may see, and their names.
+// Looks up officials' names, and which officials a user may see. Used by the audit trail, file attachments and other
+// modules.
 
 import {sql} from 'kysely'
 import {type Ability, type Reader, readInBatches, visible, withoutIndex} from '#core'
@@ -29,7 +30,7 @@ export async function loadOfficialNameParts(db: Reader, ids: string[]): Promise<
 export const loadOfficialNames = async (db: Reader, ids: string[]): Promise<Map<string, string>> =>
   new Map([...(await loadOfficialNameParts(db, ids))].map(([id, person]) => [id, fullName(person)]))
 
-/** Those of these officials that the reader may read, by id. */
+/** Loads the names of the given officials, keyed by ID. Officials whom the user may not read are left out. */
 export async function loadVisibleOfficialsById(
   db: Reader,
   ability: Ability,
@@ -45,7 +46,10 @@ export async function loadVisibleOfficialsById(
   return new Map(rows.map((row) => [row.id, row]))
 }
 
-/** The officials that an ability may correct, in name order, with the ministry of their unit. */
+/**
+ * Lists the officials whose data the user may correct, in name order. Each row includes the ministry of the official's
+ * unit.
+ */
 export const selectCorrectableOfficials = (db: Reader, ability: Ability) =>
   db
     .selectFrom('official')

@@ -8,7 +8,10 @@ import type {ParsedOfficial} from '../workbook/reading.ts'
 import {resolveOfficialStatus, toStoredOfficialStatus} from './official-status.ts'
 import {calculateOfficialSearchBucket} from './search/index.ts'
 
-/** What the register holds of an official besides the national id. Salary in satang a month. */
+/**
+ * An official's data in the personnel register, without the national ID. The salary is monthly and in satang
+ * (hundredths of a baht).
+ */
 export type OfficialValues = Omit<ParsedOfficial, 'nationalId'>
 
 /** A row whose status, type and level come from the fixed lists, as in every row of the register. */
@@ -52,8 +55,8 @@ export function deriveOfficialColumns(official: OfficialValues, formerNames: str
     positionTitle ?? '',
     stripThousandsSeparators(positionNumber ?? ''),
   )
-  // Former names follow a space. Search text has no other spaces, so a query can exclude them for users who may not see
-  // former names.
+  // Append former names to the search text after a space, the only space in that text. For users who may not see former
+  // names, a query can then search only the part before the space.
   const former = formerNames ? ` ${buildNormalisedSearchText(formerNames)}` : ''
   const key = sortKey(firstName, surname)
   return {
@@ -137,7 +140,8 @@ export const toOfficialColumns = (values: OfficialValues) => ({
 })
 
 /**
- * Reads a field of an official as forms, workbooks and events show it. Only the status differs from its stored value.
+ * Returns the value of an official's field as it appears in forms, workbooks and audit events. The status is combined
+ * from two columns, `status` and `isElsewhere`. All other fields are returned as stored.
  */
 export const readOfficialField = <Row extends OfficialValues, Field extends keyof Row>(row: Row, field: Field) =>
   (field === 'status' ? resolveOfficialStatus(row) : row[field]) as Row[Field]
@@ -150,7 +154,10 @@ export const postingFields = [
   'unitId',
 ] as const satisfies readonly (keyof OfficialValues & keyof PostingColumns)[]
 
-/** The posting of an official, which counts from `positionSince`, with the id of the numbered post. */
+/**
+ * Builds the columns that record an official's position and unit, effective from `positionSince`. `positionId` links to
+ * the numbered position that they hold.
+ */
 export const toPostingColumns = (official: OfficialValues, positionId: string | null): PostingColumns => ({
   positionId,
   positionNumber: official.positionNumber,

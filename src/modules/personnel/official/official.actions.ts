@@ -192,7 +192,10 @@ async function saveCorrection(tx: Tx, row: OfficialRow, change: OfficialCorrecti
   tx.record({...buildOfficialEvent('corrected', changed), before, after, reason})
 }
 
-/** The numbered post of a new posting. */
+/**
+ * Returns the ID of the position that the official holds after the planned changes. This is the current position,
+ * unless a changed posting names another one.
+ */
 async function resolvePositionId(
   {db}: Tx,
   row: OfficialRow,

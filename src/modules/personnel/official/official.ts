@@ -21,7 +21,10 @@ type Post = {positionTitle?: string | null; positionType?: string | null; positi
 /** Matches titles of heads and directors, which name an office rather than a line of work. */
 const headTitlePattern = /^(หัวหน้า|ผู้อำนวยการ)/
 
-/** A post as offices write it: a line of work and its level are one word, `เจ้าพนักงานธุรการชำนาญงาน`. */
+/**
+ * Formats a position's title and level as Thai offices write them, usually with no space between. For example,
+ * เจ้าพนักงานธุรการ (clerical officer) at level ชำนาญงาน becomes `เจ้าพนักงานธุรการชำนาญงาน`.
+ */
 export function formatPositionName({positionTitle: title, positionType = null, positionLevel = null}: Post): string {
   const level = formatPositionLevel(positionType, positionLevel)
   if (!title || !level || (positionLevel !== null && title.endsWith(level))) return title || level || ''
@@ -47,7 +50,10 @@ const aliases = new Map(
   }),
 )
 
-/** Reads a kind of staff by any of its usual names; null for an unknown word. An empty text means a civil servant. */
+/**
+ * Parses a staff category, such as civil servant or government employee, from its Thai name or a common abbreviation.
+ * Empty text means civil servant. Returns null for unknown text.
+ */
 export function readPersonnelType(text: string): PersonnelType | null {
   const word = cleanText(text).replace(/\s/g, '')
   if (word === '') return civilServant

@@ -9,7 +9,10 @@ import {isInitialRegisterImport, loadOverseers, type Overseers} from './overseer
 
 const relevantEventPattern = /^personnel\.(position\.|official\.(created|corrected|import|merged|moved|order))/
 
-/** The fields of events that say who holds an office, and on which days. */
+/**
+ * Matches the personnel fields that determine who holds an oversight position and on which dates. A change to one of
+ * these fields can raise an alert.
+ */
 const relevantFieldPattern =
   /^(firstName|surname|birthDate|retiresOn|enteredOn|unitId|position(Title|Number|Type)|postingSince|status(Since)?|formerFileId)$/
 
@@ -34,8 +37,8 @@ const payloadOf = async ({db}: Tx, {subject, subjectId, type}: RecordedEvent) =>
   (await loadRecordEvents(db, subject, subjectId, 10)).find((event) => event.type === type)?.payload ?? {}
 
 /**
- * Raises an alert if renaming a position gives or removes an oversight office. The title in the position register
- * confers an office just as the title in the holder's file does.
+ * Raises an alert if renaming a position makes its holder gain or lose an oversight role. These roles follow from job
+ * titles, both in the position register and in the official's personnel file.
  */
 async function alertRetitled(tx: Tx, {postings, officesOf}: Overseers, event: RecordedEvent): Promise<void> {
   const holdings = postings.filter(({positionId}) => positionId === event.subjectId)

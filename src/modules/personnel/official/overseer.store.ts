@@ -1,5 +1,5 @@
-// Finds the province's oversight officers by role, mandate or position. Positions count because the register determines
-// who may sign on paper.
+// Finds the province's oversight officers by their user role, their mandate, or their position in the personnel
+// register. A position is enough even without a role, because it entitles its holder to sign on paper.
 import type {Reader, Role} from '#core'
 import {protectedRoles, selectUnexpiredMandates, toRoleMessages} from '#services/accounts'
 import {scorePositionForSigningRole} from '../office-holders.store.ts'
@@ -72,9 +72,9 @@ export async function loadOverseers(db: Reader, day: string) {
     officesOf,
     now: (row: OfficialRow) => toRoleMessages(serves(row) ? [...rolesOf(row.id), ...officesOf(row)] : []),
     /**
-     * Lists an official's oversight roles, and every oversight position (such as governor) in their posting history.
-     * Past, future and withdrawn postings are included, because the official could be named as the signer of a paper
-     * document of any date.
+     * Lists an official's oversight roles, plus every oversight position, such as governor, that was ever recorded for
+     * them. Past, future and withdrawn postings all count. A paper document can have any date, so any of them could let
+     * the official be named as its signer.
      */
     ever: (id: string) => [...rolesOf(id), ...ofOffice.filter(({officialId}) => officialId === id).flatMap(officesOf)],
     /**
@@ -91,7 +91,10 @@ export async function loadOverseers(db: Reader, day: string) {
   }
 }
 
-/** Whether the register holds nothing but the `count` officials that were added at this instant. */
+/**
+ * Whether an import is the first to fill the personnel register. That is so if the register holds only the `count`
+ * officials who were added at the time `now`.
+ */
 export async function isInitialRegisterImport(db: Reader, count: number, now: string): Promise<boolean> {
   const {total, first} = await db
     .selectFrom('officialStatus')

@@ -48,16 +48,17 @@ export async function reclassifyOfficialDeparture(
 type Actions = Partial<Record<OrderAction, OrderAction>>
 
 /**
- * Maps order actions to their equivalents for a move. Earlier releases had no move orders, so moves were recorded as
- * resignations and appointments.
+ * Reclassifies a resignation as a move out of the province, and an appointment as a move in. Earlier releases had no
+ * orders for such moves, so they were recorded as resignations and appointments.
  */
 const asMove: Actions = {resign: 'move-out', instate: 'move-in'}
 const asBreak: Actions = {'move-out': 'resign', 'move-in': 'instate'}
 
 /**
- * Changes the action of an order entry that was copied from paper. Entries signed in Mukda, or that name the other
- * office, are not copying mistakes and stay unchanged.
- * @returns whether the entry changed
+ * Corrects the type of an order line that was typed in from paper, for example from a resignation to a transfer out. A
+ * line is left unchanged if it was signed in Mukda or names the other office of a transfer, because it is then no
+ * copying mistake.
+ * @returns whether the line changed
  */
 async function reclassifyLine(tx: Tx, lineId: string, actions: Actions, reason: string): Promise<boolean> {
   const line = await orderLineById(tx.db, lineId)

@@ -1,4 +1,4 @@
-// Supplies officials to the checks on signatures that are recorded from paper.
+// Looks up officials in order to check who signed a document, when a user enters a signature that was made on paper.
 import type {Actor, Deps, Reader, Tx} from '#core'
 import {findOfficeHolderOn} from '#services/approvals'
 import {isSamePerson, recordSignatureWithoutPageNotice} from '#services/from-paper'

@@ -1,4 +1,5 @@
-// The units that an order concerns. A delegate who is limited to agencies may sign only if they include all these units.
+// Finds the units affected by a personnel order. Someone whose delegated signing authority covers only certain agencies
+// may sign the order only if it covers all these units.
 import type {Reader} from '#core'
 import {parseGrantedAuthority} from './acting/acting.ts'
 import {listOrdersSharingApproval} from './folder.store.ts'
@@ -8,8 +9,9 @@ import type {OrderLineTable, OrderTable} from './tables.ts'
 import {loadPrintedValuesBeforeOrder} from './values-before.store.ts'
 
 /**
- * Whether an entry needs province-wide authority: a move to or from another province goes beyond any agency, and a
- * delegate cannot delegate further.
+ * Whether a line of a personnel order needs a signer with authority over the whole province. A transfer to or from
+ * another province does, because it reaches beyond any one agency. So does a delegation, because delegated authority
+ * cannot be passed on.
  */
 const concernsProvince = ({action}: OrderLineTable): boolean => isCrossProvinceMove(action) || action === 'delegate'
 
@@ -24,7 +26,10 @@ async function unitsOfLines(db: Reader, order: OrderTable): Promise<string[]> {
   })
 }
 
-/** Returns the units of the order's people before and after it, including those of an order that it undoes. */
+/**
+ * Lists the units that a personnel order affects: each named official's unit before and after the order. If the order
+ * undoes an earlier order, that order's units are included too.
+ */
 export async function listOrderUnitIds(db: Reader, order: OrderTable): Promise<string[]> {
   const undone = undoesAnotherOrder(order.kind) ? await orderById(db, order.correctsOrderId ?? '') : undefined
   return [...new Set([...(await unitsOfLines(db, order)), ...(undone ? await unitsOfLines(db, undone) : [])])]

@@ -6,7 +6,8 @@ import {listOrderLines} from './order.store.ts'
 import type {OrderTable} from './tables.ts'
 
 /**
- * Selects the orders of salary rounds in numbering order, in which each order follows those that it cites or builds on.
+ * Selects the personnel orders created by salary rounds, in the sequence in which they get their numbers. An order
+ * always comes after any order that it cites or depends on.
  */
 const selectRoundOrders = (db: Reader) =>
   db.selectFrom('personnelOrder').selectAll().where('salaryRoundId', 'is not', null).orderBy('id')
@@ -23,8 +24,9 @@ export const listOrderLinesSharingApproval = async (db: Reader, order: OrderTabl
   (await Promise.all((await listOrdersSharingApproval(db, order)).map(({id}) => listOrderLines(db, id)))).flat()
 
 /**
- * Lists this order and the orders that are submitted or issued together with it: the drafts of its salary round, all
- * draft amendments, or its folder.
+ * Lists the orders that are submitted or issued together with this one, including itself. A draft salary order goes
+ * with the other drafts of its round, and a draft amendment with all draft amendments. After submission, the orders of
+ * a batch share a `folderId`.
  */
 export async function listOrdersInBatch(db: Reader, order: OrderTable): Promise<OrderTable[]> {
   if (!order.terms) return [order]

@@ -10,8 +10,9 @@ import {listOrderOfficialIds, listOrderPayAmounts} from './pay-amounts.ts'
 import type {OrderLineTable, OrderTable} from './tables.ts'
 
 /**
- * Whether an order's document shows pay. An annex lists everyone's current pay, and another authority's order usually
- * states pay unless it only grants a mandate.
+ * Whether a personnel order's document may reveal someone's pay. An order about several people does, because its annex
+ * lists their current pay. An order from another authority is assumed to, unless it only appoints someone to act or
+ * sign for another.
  */
 const showsPay = ({origin, salaryRoundId}: OrderTable, lines: readonly OrderLineTable[]): boolean =>
   salaryRoundId !== null ||
@@ -20,8 +21,8 @@ const showsPay = ({origin, salaryRoundId}: OrderTable, lines: readonly OrderLine
 
 async function seesPay(db: Reader, ability: Ability, order: OrderTable, officialIds: string[]): Promise<boolean> {
   if (can(ability, 'read', 'Official', {unitId: order.unitId}, 'salary')) return true
-  // The scan of another authority's order may show the pay of people who were not entered in Mukda, so the user must
-  // also have permission to draft orders.
+  // For an order issued by another authority, checking the people entered in Mukda is not enough, because its scan may
+  // show other people's pay too. The user must therefore also have permission to draft orders.
   if (order.origin !== 'own' && !can(ability, 'draft', 'Order', order)) return false
   const people = await officialsByIds(db, officialIds)
   return [...people.values()].every((row) => can(ability, 'read', 'Official', row, 'salary'))
@@ -58,8 +59,8 @@ const amounts = /[\d,.]+ บาท/g
 const amountsInProse = /(?<!วงเงินไม่เกิน |[\d๐-๙,.])(?:[\d๐-๙,.]+ ?บาท|[\d๐-๙]+,[\d๐-๙]{3}[\d๐-๙,.]*)/g
 
 /**
- * Redacts pay from an order's approval memorandum for users who may not see it. Works on the frozen text, because the
- * entries of a returned order may have changed since.
+ * Hides the pay amounts in an order's approval memorandum from users who may not see them. It edits the text saved at
+ * submission instead of generating it again. An order that was returned to its author may have changed since then.
  */
 export const redactPayInOrderMemo: ApprovalKind['redacted'] = async (db, ability, id, {document, names = {}}) => {
   const order = await orderById(db, id)
@@ -72,7 +73,8 @@ export const redactPayInOrderMemo: ApprovalKind['redacted'] = async (db, ability
   const listsPay = order?.salaryRoundId || rows.length > 1 || rows.flat().some(({text}) => text.match(amounts))
   if (!listsPay && texts.every((text) => withoutPay(text) === text)) return null
   const hidden = translator('th')('print.withheld')
-  // For a salary round, hide the whole last column, because even without amounts it would reveal who got no increase.
+  // In a salary round's order, the last column holds each official's result. Hide it entirely, because even with the
+  // amounts removed it would show who got no increase.
   const cellText = (text: string, isLast: boolean) =>
     isLast && order?.salaryRoundId ? hidden : text.replace(amounts, hidden)
   const prose = (text: string) => withoutPay(text.replace(amountsInProse, hidden))

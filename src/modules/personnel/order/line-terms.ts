@@ -1,5 +1,5 @@
-// The wording of an order entry's additional terms, such as the limits of a delegation or a new paying office. It is
-// frozen when the order is submitted.
+// Builds the extra text printed for a line of a personnel order, such as the limits of a delegation or a new paying
+// office. The text is saved when the order is submitted, and does not change afterwards.
 
 import {type Deps, type Reader, translator} from '#core'
 import {formatOfficePosition, loadApprovalKinds, loadOfficeNames} from '#services/approvals'
@@ -61,8 +61,8 @@ async function powerTerms(deps: Deps, db: Reader, order: OrderTable, line: Order
   const office = formatOfficePosition(power.office, {...names, office: `สำนักงาน${order.issuer}`})
   const {postings} = await loadValuesBeforeOrder(db, [line], order)
   const posting = (postings.get(line.officialId) ?? {}) as Partial<PostingColumns>
-  // Omit the signing position if the order's main sentence already names it as the official's own position or as the
-  // office.
+  // The order can add a clause that states under which position title the official will sign. Omit that clause if the
+  // main sentence already has the title, either as the official's own position or as the one being assigned.
   const isNamed = [formatPositionName(posting), posting.positionTitle, office].some(
     (post) => post && [post, post.replace(/จังหวัด$/, order.issuer)].includes(power.position),
   )
@@ -104,8 +104,8 @@ export async function buildCurrentOrderLineTerms(
 }
 
 /**
- * Serialises the columns from which an order line's extra wording is built. The wording saved at submission is used
- * only while these columns are unchanged.
+ * Serialises the columns from which an order line's extra wording is generated. The result is saved with that wording
+ * when the order is submitted. If it differs later, the line has changed and the saved wording is not used.
  */
 export const serializeOrderLineWordingInputs = ({
   details,

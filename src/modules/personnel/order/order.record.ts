@@ -59,7 +59,10 @@ export const orderRecords: Record<string, RecordKind> = {
       return !line || orderShowsRestrictedPay(deps, ability, line.orderId)
     },
   },
-  /** The workbooks sent for the annex of an order. Those who make orders may read them. */
+  /**
+   * Spreadsheets uploaded to fill in an order's attached list of officials (its annex). Users who may draft the order
+   * may read them.
+   */
   OrderAnnex: {
     label: 'annex.name',
     readable: (db, ability) => (canSome(ability, 'draft', 'Order') ? draftableOrderIds(db, ability) : null),

@@ -43,8 +43,9 @@ export const orders = entity('personnelOrder', {
     signedByPost: 'position',
     correctsOrderId: 'orderId',
   },
-  // Not logged, because the event's type, time and actor imply them, or the order's page shows them (why it is blocked,
-  // the cited resolution).
+  // These columns are left out of the audit trail. Some, such as `state` and `recordedBy`, follow from the event's own
+  // type, time and actor. Others are shown on the order's page, such as why it is blocked and which resolution it
+  // cites.
   unlogged: [
     'origin',
     'issued',
@@ -56,7 +57,7 @@ export const orders = entity('personnelOrder', {
     'salaryRoundId',
     'terms',
     'folderId',
-    // The reason may state somebody's pay, which the trail never holds.
+    // The order's preamble may mention someone's pay, which must never appear in the audit trail.
     'preamble',
   ],
 })
@@ -108,7 +109,7 @@ export const findApprovingStep = (db: Reader, decisionId: string) =>
 export const loadApproverSignature = async (db: Reader, decisionId: string): Promise<string[]> =>
   readSignatureLines((await findApprovingStep(db, decisionId))?.signature ?? '[]')
 
-/** The day on which a paper was approved; null if nobody approved it. */
+/** Returns the date on which an approval request was approved, or null if it was not. */
 export const findRequestApprovalDate = async (db: Reader, decisionId: string | null): Promise<Day | null> =>
   (decisionId === null ? undefined : await findApprovingStep(db, decisionId))?.signedOn ?? null
 
@@ -233,8 +234,8 @@ export const setOrderLinesAppliedAt = (db: Writer, orderId: string, appliedAt: s
   db.updateTable('personnelOrderLine').set({appliedAt}).where('orderId', '=', orderId).execute()
 
 /**
- * Returns the action that an order's entries perform, which for a correction is that of the original order. Returns
- * null for a cancelling order.
+ * Returns what a personnel order does to the officials listed in it, such as suspending them. For an order that
+ * corrects another, returns the original order's action. Returns null for an order that cancels another.
  */
 export async function resolveOrderAction(db: Reader, {kind, correctsOrderId}: OrderTable): Promise<OrderAction | null> {
   if (!undoesAnotherOrder(kind)) return kind

@@ -21,7 +21,8 @@ export const applyOrdersJob = 'personnel.apply-orders'
 export const ordersPath = '/personnel/orders'
 export const orderPath = (id: string): string => `${ordersPath}/${id}`
 /**
- * The path of an order entry, which redirects to its order. The form for the facts required by law is under `/facts`.
+ * The URL path of one line of a personnel order, which redirects to the order's page. Append `/facts` for the form that
+ * records the line's legally required details.
  */
 export const orderLinePath = (id: string): string => `${ordersPath}/lines/${id}`
 /** The path that starts a new order with its type and first official preselected, for links from other pages. */
@@ -163,7 +164,10 @@ export const vacatesPosition = ({action}: {action: OrderAction}): boolean =>
 export const secondmentReturnDate = ({action, untilOn}: {action: OrderAction; untilOn: Day | null}): Day | null =>
   action === 'second' && untilOn !== null ? addDays(untilOn, 1) : null
 
-/** `own`: made, decided and numbered by the province. `recorded`: copied from the paper of a ministry or department. */
+/**
+ * Where a personnel order comes from. An `own` order is drafted, approved and numbered by the province. A `recorded`
+ * order was issued by a ministry or department, and is typed in from paper.
+ */
 export const orderOrigins = ['own', 'recorded'] as const
 export type OrderOrigin = (typeof orderOrigins)[number]
 
@@ -173,12 +177,12 @@ const tones = {
   proposed: 'attention',
   approved: 'attention',
   rejected: 'neutral',
-  /** Issued, but not applied yet. */
+  /** The order has been issued, but its changes have not been written to the personnel files yet. */
   'in-force': 'info',
   applied: 'good',
   /** Undone by another order. */
   cancelled: 'neutral',
-  /** Given up as a draft. */
+  /** The draft was abandoned and never issued. */
   discarded: 'neutral',
 } as const
 export type OrderState = keyof typeof tones

@@ -1,4 +1,5 @@
-// Finds the order behind a value in an official's file, so that neither a workbook nor a form writes over it.
+// Finds the personnel order that set a value in an official's file. Spreadsheet imports and edit forms use this to
+// avoid overwriting such values.
 import type {Reader} from '#core'
 import type {Problem} from '#lib'
 import type {OfficialCorrectionPlan} from '../official/change/index.ts'
@@ -12,9 +13,9 @@ import {formatOrderNumber} from './order.ts'
 type ValueChange = {field: keyof OfficialValues; before: unknown; after: unknown}
 
 /**
- * Finds the line of a personnel order that set a field's current value, or null if the value has changed since. `lines`
- * must be newest first. An ended secondment no longer determines the value, so its line is returned only if the
- * proposed change would bring back the secondment's value.
+ * Finds the personnel order line that gave a field its current value, `before`. Returns null if the value has changed
+ * since the order. `lines` must be newest first. A secondment that has ended is skipped, unless the proposed value,
+ * `after`, is the one that the secondment had set.
  */
 export function findOrderThatSetValue(
   {field, before, after}: ValueChange,
@@ -31,8 +32,8 @@ export function findOrderThatSetValue(
 }
 
 /**
- * Rejects corrections that would overwrite dated rows written by an order. A change from a later date overwrites
- * nothing and is allowed.
+ * Rejects a correction that would overwrite a posting, salary or status set by a personnel order. A change that starts
+ * on a later date is allowed, because it overwrites nothing.
  */
 export async function validateAgainstAppliedOrders(
   db: Reader,
@@ -52,7 +53,8 @@ export async function validateAgainstAppliedOrders(
         if (!order || (!writer && order.effectiveOn !== replaced?.validFrom)) return []
         const isChanged = values[field] !== readOfficialField(row, field) || step.isOvertaken
         if (!isChanged && step.validFrom === order.effectiveOn) return []
-        // The user who maintains the personnel file may not be allowed to know of a secret order.
+        // Leave a secret order's number out of the error message, because the user who edits the personnel file may not
+        // be allowed to know of that order.
         const number = order.secret === 1 ? null : formatOrderNumber(order)
         const key = `official.file.${number === null ? 'orderedSecret' : 'ordered'}`
         return [

@@ -7,8 +7,8 @@ import type {OrderTable} from './tables.ts'
 import {loadPrintedValuesBeforeOrder} from './values-before.store.ts'
 
 /**
- * Returns the order together with the order that it corrects or cancels. A salary amendment is returned alone, because
- * it concerns only its own people.
+ * Returns the order, preceded by the earlier order that it corrects or cancels. An order that amends a salary round is
+ * returned alone, because it affects only the officials whom it lists itself.
  */
 async function withUndoneOrder(db: Reader, order: OrderTable): Promise<OrderTable[]> {
   const undone = order.correctsOrderId && !order.salaryRoundId ? await orderById(db, order.correctsOrderId) : undefined

@@ -1,5 +1,5 @@
-// Actions that submit an order for approval, record the decision and issue the order, either alone or with the folder
-// of its salary round.
+// Actions that submit a personnel order for approval, record the decision and issue the order. The orders of one salary
+// round can also go through these steps together, as a batch called a folder.
 
 import {type Deps, type Reader, type Tx, translator} from '#core'
 import {conflict, invalidField, type Message, notFound} from '#lib'
@@ -89,7 +89,10 @@ async function proposeFolder(
   return decisionId
 }
 
-/** Freezes the warnings of a salary round with its order, so that the memorandum prints them. */
+/**
+ * Copies the salary round's current warnings into the order's `terms`, so that the memorandum that submits the order
+ * can print them.
+ */
 async function withRoundWarnings({db}: Tx, deps: Deps, order: OrderTable): Promise<{terms?: string}> {
   if (!order.terms || !order.salaryRoundId || isSalaryAmendment(order)) return {}
   const messages = await (await loadSalaryRoundHooks(deps)).questions(db, order.salaryRoundId)
@@ -140,8 +143,8 @@ export const findPendingOrderRequest = async (db: Reader, order: OrderTable) =>
   isWaiting(order) ? (await listRecordDecisions(db, 'Order', order.folderId ?? order.id))[0] : undefined
 
 /**
- * Lists the ways in which a submitted order is out of date. A manually drafted order had no problems at submission, so
- * every current problem counts.
+ * Lists the reasons why a submitted order no longer matches the current records. A manually drafted order passed
+ * validation when it was submitted. Any validation error that it has now must therefore come from a later change.
  */
 export async function listOutdatedOrderReasons(deps: Deps, db: Reader, id: string): Promise<Message[]> {
   const order = await orderById(db, id)
@@ -159,7 +162,8 @@ export async function listOutdatedOrderReasons(deps: Deps, db: Reader, id: strin
 }
 
 /**
- * Lists the differences from current records that block the next step of an order, or of the orders processed with it.
+ * Checks whether a personnel order still matches the current records, and returns a message for each difference. Orders
+ * in the same batch are checked too. Any difference blocks the order's next step.
  */
 export async function listOrderMismatchesWithRecords(deps: Deps, db: Reader, order: OrderTable): Promise<Message[]> {
   if (order.state === 'draft' && order.salaryRoundId !== null)
@@ -218,12 +222,15 @@ export async function resubmitOrder(tx: Tx, deps: Deps, id: string, route: Appro
 }
 
 /**
- * The input for issuing an order. `together` also issues the rest of its folder with consecutive numbers. `asSigned`
- * issues it as signed on paper, despite later changes to the records.
+ * The input for issuing an order. `together` also issues the other orders in the same approval request, with
+ * consecutive numbers. `asSigned` issues the order as it was signed on paper, even if the records have changed since.
  */
 type Input = OrderIssueInput & SignedOriginalScanInput & {together?: boolean; asSigned?: boolean}
 
-/** Numbers an approved order, which puts it in force. It is applied when its day has come. */
+/**
+ * Issues an approved order by giving it a document number. The personnel files change once the order's effective date
+ * arrives.
+ */
 export async function issueOrder(tx: Tx, deps: Deps, id: string, input: Input): Promise<void> {
   const order = await orders.lockForUpdate(tx, id, 'draft', null)
   if (order.state !== 'approved' || order.version !== input.version) throw conflict('order.problem.notApproved')
@@ -247,7 +254,8 @@ export async function issueOrder(tx: Tx, deps: Deps, id: string, input: Input): 
   }
   const {scan, signerChanges} = input
   const issued = input.together ? await listOrdersInBatch(tx.db, order) : [order]
-  // Who may open a scan depends on the people of its order, so a scan cannot cover several orders.
+  // Reject a scan when several orders are issued together. Access to a scan depends on which officials its order names,
+  // so each scan must belong to a single order.
   if (issued.length > 1 && (scan || signerChanges))
     throw invalidField(scan ? 'scan' : 'signerChanges', 'order.problem.originalOfOne')
   if (scan) await attachOrderScan(tx, deps, id, scan, 'scan')
@@ -271,7 +279,8 @@ async function numberOrder(tx: Tx, deps: Deps, order: OrderTable, input: Input, 
     {subject: 'Order', subjectId: order.id, label: order.subject, on: orderedOn},
   )
   const signed = {number: String(taken.number), numberYear: taken.year, orderedOn, signedByName, signedByPost}
-  // Check the signer only if different from the approver, who has already been checked.
+  // The approver's authority was already checked when the order was approved. Check and record this signature only if
+  // someone else signed the order.
   const [approver = ''] = await loadApproverSignature(tx.db, order.decisionId ?? '')
   if (!isSameName(approver.slice(1, -1), signedByName)) await recordOrderSignature(tx, deps, {...order, ...signed})
   await putOrderInForce(tx, order, signed)

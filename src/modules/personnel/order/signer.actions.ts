@@ -34,8 +34,8 @@ import {formatOrderNumber, grantsMandate, orderApprovalKindName, undoesAnotherOr
 import type {OrderLineTable, OrderTable} from './tables.ts'
 
 /**
- * Loads the people named in an order and in the order that it undoes, split into those who only receive a mandate
- * (`acting`) and the rest (`changed`).
+ * Loads the officials named in an order, and in any earlier order that it undoes. `acting` lists those who are given a
+ * mandate to sign for someone else. `changed` lists those affected in any other way.
  */
 async function peopleIn(db: Reader, order: OrderTable) {
   const undone = undoesAnotherOrder(order.kind) ? await listOrderLines(db, order.correctsOrderId ?? '') : []
@@ -49,8 +49,8 @@ async function peopleIn(db: Reader, order: OrderTable) {
 }
 
 /**
- * Returns true if the order affects the user who enters it only through a regular salary increase, at the percentage
- * that the budget pool's table sets.
+ * The user who enters an order may also be listed in it (`own`). Returns true if all those lines are routine salary
+ * increases, at the standard percentage set for their budget pool.
  */
 async function ownIncreasesMatchTables(
   typing: SignerCheckContext,
@@ -67,8 +67,8 @@ async function ownIncreasesMatchTables(
 }
 
 /**
- * Whether a secret order personally concerns someone, by naming them. A salary round's order names everyone, so it
- * counts as concerning no one. Returns null if the order does not exist.
+ * Whether a secret personnel order is about this person, meaning that it names them. Always false for the order of a
+ * salary round, because that names everyone. Returns null if the order does not exist.
  */
 export async function orderConcernsPerson(
   {db}: Pick<Deps, 'db'>,
@@ -110,8 +110,8 @@ export async function loadOrderInterestedParties(
 }
 
 /**
- * When a user enters a paper order that names that same user, a second user must verify it. Builds the details of that
- * line for the verifier. They include the pay, because otherwise the user could enter any amount under a genuine order.
+ * Builds the details that a second user must verify when someone enters a paper order about themselves. They include
+ * the salary, because the user could otherwise enter a genuine order with a false amount.
  */
 async function ownLineFacts(db: Reader, line: OrderLineTable) {
   const {toPositionTitle, toPositionLevel, toSalary, toUnitId, otherOffice = null, untilOn} = line
@@ -138,8 +138,9 @@ export async function assertNotSelfApproved({db, actor}: Tx, order: OrderTable, 
 }
 
 /**
- * Describes who may sign a provincial order: the governor or a delegate. Until the order's people are known, a delegate
- * for any agency is accepted.
+ * Builds the policy on who may sign a provincial order: the governor or a delegate. A delegate's authority must cover
+ * `concernedUnits`. The default, 'any', accepts a delegate for any agency, for use before it is known which officials
+ * the order names.
  */
 export const buildProvincialOrderSigningPolicy = (
   typing: SignerCheckContext,
@@ -149,8 +150,8 @@ export const buildProvincialOrderSigningPolicy = (
   buildSigningPolicyForOffices(typing, {offices: ['governor'], unitId, matter: orderApprovalKindName, concernedUnits})
 
 /**
- * Describes who may sign this order. The signer of another authority's order need not hold a recorded office, because
- * the register does not know whom that authority authorises.
+ * Loads the rules for who may sign this personnel order. If an outside authority such as a ministry issued it, the
+ * signer need not hold a position recorded in Mukda. Mukda does not know who may sign for that authority.
  */
 async function loadSigningAuthority(typing: SignerCheckContext, order: OrderTable): Promise<SigningPolicy> {
   const {id, unitId, issuer, orderedBy, signedByPost} = order
@@ -184,7 +185,10 @@ export async function assertValidOrderSigner(tx: Tx, deps: Deps, id: string, fie
   if (message) throw invalid([{field, message}])
 }
 
-/** Whether the stored signer may sign the order as it stands. A correction must not take it beyond the signer's agencies. */
+/**
+ * Whether the order's recorded signer has authority to sign its current content. A correction must not extend the order
+ * to agencies for which that person cannot sign.
+ */
 export const hasValidOrderSigner = async (tx: Tx, deps: Deps, id: string): Promise<boolean> =>
   !(await signerProblem(tx, deps, id))
 

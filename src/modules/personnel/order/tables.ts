@@ -30,7 +30,7 @@ export type OrderTable = {
   preamble?: string | null
   /** The delegation or law that the order cites as its basis. */
   cites: string | null
-  /** Whether the order cites a delegation of this power; null if not known. */
+  /** Whether the order cites the delegation that gives its signer the power to issue it. Null if unknown. */
   delegationCited: number | null
   /** The committee resolution that the order follows, and how the order cites it. */
   resolutionId: string | null
@@ -40,7 +40,10 @@ export type OrderTable = {
   salaryRoundId: string | null
   /** The salary round's pool and budget details for this order, as JSON. See `IncreaseTerms`. */
   terms?: string | null
-  /** The id of the lead order, whose approval request also decides this order. The lead order stores its own id. */
+  /**
+   * Set if several orders were submitted together under one approval request. It is the ID of the order that owns the
+   * request. On that order, it equals the order's own ID.
+   */
   folderId?: string | null
   secret: number
   issued: number
@@ -56,8 +59,9 @@ export type OrderTable = {
 }
 
 /**
- * An order entry, which concerns one official. The dated rows that it writes use the entry's `id`. `backId` is the id
- * of the rows that end a secondment, or of the status row for a newcomer's time before moving in.
+ * One line of a personnel order, about one official. The posting, salary and status rows that it adds to the personnel
+ * file reuse its `id`. Some lines add further rows, which use `backId`: those for the return from a secondment, or for
+ * a newcomer's status before arrival.
  */
 export type OrderLineTable = {
   id: string
@@ -81,9 +85,15 @@ export type OrderLineTable = {
   /** The new monthly salary, in satang. */
   toSalary: number | null
   untilOn: Day | null
-  /** Whether the official's written consent is on file. Null means unknown, here and in the legal facts below. */
+  /**
+   * Whether the official's written consent is on file. Null means unknown, as it does in the other columns that the
+   * legal checks read, such as `lowerLevel`.
+   */
   consent: number | null
-  /** The administration of the new post, if the register of posts does not say it. */
+  /**
+   * The branch of administration, such as provincial, to which the new position belongs. It is entered here if the
+   * position register does not record it.
+   */
   administration: string | null
   /**
    * HR's answer to whether the new level is lower than the old one. It is needed when the position type changes,
@@ -91,22 +101,23 @@ export type OrderLineTable = {
    */
   lowerLevel: number | null
   /**
-   * For a resignation: the day the letter arrived, for how many days it was held back, and whether the reason is an
-   * election or a political office.
+   * These three columns apply to a resignation. `submittedOn` is the date the resignation letter arrived, and
+   * `heldDays` is the number of days by which the resignation was postponed. `politicalOrElection` says whether the
+   * official resigns to stand for election or take political office.
    */
   submittedOn: Day | null
   heldDays: number | null
   politicalOrElection: number | null
-  /** Details that only this kind of line has, as JSON; see `acting.ts` and `renewal.ts`. */
+  /** Extra details as JSON, whose shape depends on the type of order line. See `acting.ts` and `renewal.ts`. */
   details: string | null
   /**
-   * The official's position and salary on the day before the order, frozen for printing as JSON. See
+   * A JSON snapshot of the official's position and salary on the day before the order, used to print the order. See
    * `values-before.store.ts`.
    */
   eve?: string | null
   /**
-   * Previous values that have no dated row, such as the start of probation, as JSON. They are restored if the order is
-   * undone.
+   * The official's values before the order, as JSON, for fields that have no history table, such as the start of
+   * probation. They are restored if the order is undone.
    */
   heldBefore: Json<Partial<OfficialRow>> | null
   appliedAt: string | null

@@ -29,8 +29,8 @@ export async function loadValuesBeforeOrder(db: Reader, lines: Lines, {effective
 }
 
 /**
- * Loads the previous postings and salaries to print on an order, using frozen values where they exist. A salary round
- * freezes them on drafting, and other orders on submission.
+ * Loads each official's position and salary from before an order, for printing on it. Uses the snapshot saved with the
+ * order if there is one. Orders of a salary round save that snapshot when drafted, and other orders when submitted.
  */
 export async function loadPrintedValuesBeforeOrder(
   db: Reader,
@@ -58,8 +58,8 @@ export const serializeValuesBeforeOrder = (values: object): string =>
   JSON.stringify(values, [...postingFields, 'salary'])
 
 /**
- * Stores each entry's previous posting and salary, with the additional terms that `termsOf` returns (see
- * `line-terms.ts`).
+ * Saves a snapshot with each line of a personnel order: the official's posting and salary before the order takes
+ * effect. The snapshot also holds the line's extra wording from `termsOf` (see `line-terms.ts`).
  */
 export async function freezeValuesBeforeOrder(
   db: Writer,

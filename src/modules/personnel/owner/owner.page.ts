@@ -98,7 +98,7 @@ export function fileOwnerPage({row, certified, changes, looks, requests, panels}
   }
 }
 
-/** The requests that HR has to answer. */
+/** Builds HR's inbox of officials' requests to correct their personnel files. */
 export const correctionRequestsPage = (items: Items, t: Translate) => ({
   ...pageHead(t('entry.owner.inbox')),
   lead: t('entry.owner.inboxLead'),

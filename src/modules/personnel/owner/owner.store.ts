@@ -17,8 +17,8 @@ export const correctionRequests = withEvents('correctionRequest', {
   event: 'personnel.correction-request',
   own: ['version'],
   as: {about: 'requestAbout'},
-  // Not logged, because the event records its own type, time and actor, and the requested values appear in HR's answer
-  // form.
+  // These columns are left out of the audit trail. Each event already shows what happened, when and by whom. The
+  // requested values can be seen in the form on which HR answers the request.
   unlogged: ['entryId', 'asked', 'state', 'askedAt', 'askedByName', 'answeredAt', 'answeredByName'],
 })
 

@@ -29,7 +29,10 @@ export async function loadCorrectionRequestPrefill(
   }
 }
 
-/** The answer for the official when the form is saved: the reason that HR gave, or that the correction was made. */
+/**
+ * Builds the reply to an official's correction request from the form that HR submitted. The reply is the reason that HR
+ * entered, or else a standard message that the correction was made.
+ */
 export function readCorrectionAnswer(ctx: Ctx): {requestId: string | undefined; answer: string} {
   const {reason} = ctx.state.body
   const text = typeof reason === 'string' ? reason.trim() : ''

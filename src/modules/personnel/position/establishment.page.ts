@@ -36,7 +36,10 @@ type EstablishmentPageData = {
 }
 export type EstablishmentLocale = {lang: Lang; t: Translate}
 
-/** The table for the page, the print page and the workbook. */
+/**
+ * Builds the table of each unit's positions, including vacant and frozen ones. The web page, the printout and the
+ * workbook export all use it.
+ */
 export function buildEstablishmentTable(
   {rows, directory, today}: Omit<EstablishmentPageData, 'keeps' | 'filter'>,
   {lang, t}: EstablishmentLocale,

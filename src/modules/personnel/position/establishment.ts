@@ -81,7 +81,10 @@ const openOf = (row: EstablishmentRow): UnfilledPosition[] => {
 
 const last = 99
 
-/** The sort key of a row: kinds and types in the order of the law, within a type the highest level first. */
+/**
+ * Returns the sort key of a row in the table of positions. Rows are sorted by staff category and then by position type,
+ * in the order that the law lists them. Within a type, the highest level comes first.
+ */
 function sortRank({kind, positionType, levelLow, levelHigh}: EstablishmentRow): number {
   const type = positionType as PositionType | null
   const rank = (level: string | null) => (type && level ? last - levelRank(type, level as PositionLevel) : last)

@@ -3,7 +3,10 @@ import {rankManagerialPosition} from '../official/tenure/index.ts'
 
 export type PositionTitleAndLevel = {title: string; positionType: string | null; positionLevel: string | null}
 
-/** Heads whose title follows from the beginning of their unit's name. */
+/**
+ * Gives the title of a unit's head from how the unit's name begins. For example, a district (อำเภอ) is headed by the
+ * district chief (นายอำเภอ).
+ */
 const byName: [unit: RegExp, title: string][] = [
   [/^ที่ทำการปกครองจังหวัด/, 'ปลัดจังหวัด'],
   [/^(ที่ทำการปกครอง|ที่ว่าการ)?อำเภอ/, 'นายอำเภอ'],
@@ -18,8 +21,8 @@ const area = /(จังหวัด|อำเภอ)$/
 const nonHeadTitlePattern = /^(รอง|ผู้ช่วย|นักปกครอง|นักบริหาร|(หัวหน้า|ผู้อำนวยการ)(กลุ่ม|ฝ่าย|ส่วน|งาน))/
 
 /**
- * Extracts the office's title from a position title. Registers combine it with the line of work, as in `ผู้อำนวยการ
- * (คลังจังหวัด)`.
+ * Extracts the specific title from a position name that also contains a generic one. For example, `ผู้อำนวยการ
+ * (คลังจังหวัด)`, 'director (provincial treasurer)', gives `คลังจังหวัด`.
  */
 export function extractOfficeTitle(written: string): string {
   const parts = written.split(/[()]/).map((part) => part.trim())
@@ -27,7 +30,10 @@ export function extractOfficeTitle(written: string): string {
   return title.replace(/^ผู้อำนวยการ(เฉพาะด้าน.*|(ระดับ)?(ต้น|สูง))$/, 'ผู้อำนวยการ')
 }
 
-/** Completes a head's title with the place name, taken from the unit's name. */
+/**
+ * Adds the place name from a unit's name to the job title of its head. For example, คลังจังหวัด (Provincial Treasurer)
+ * becomes คลังจังหวัดมุกดาหาร (Provincial Treasurer of Mukdahan).
+ */
 function appendPlaceName(title: string, unit: string): string {
   if (title === 'ผู้อำนวยการ') return title + unit
   const word = area.exec(title)?.[0]

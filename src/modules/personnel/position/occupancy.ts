@@ -15,11 +15,17 @@ export type StatusRow = DatedRow & {status: string}
 const byDay = (a: DatedRow, b: DatedRow): number =>
   (a.validFrom ?? '').localeCompare(b.validFrom ?? '') || (a.id < b.id ? -1 : 1)
 
-/** The latest row that had begun by a day. */
+/**
+ * Returns the posting or status row that applied on `day`: the last one that started on or before it. `rows` must be
+ * sorted oldest first.
+ */
 const rowInForceOn = <S extends DatedRow>(rows: readonly S[], day: Day): S | undefined =>
   rows.findLast(({validFrom}) => validFrom === null || validFrom <= day)
 
-/** The posts that one official held, in order. Takes valid rows only, including those that begin in the future. */
+/**
+ * Lists the periods in which an official held each position, oldest first. Pass the official's posting and status
+ * history including future rows, but without superseded rows.
+ */
 export function listPositionHoldings(
   officialId: string,
   postings: readonly PostingRow[],

@@ -25,8 +25,9 @@ export async function countUnregisteredPositions(db: Reader, ability: Ability): 
 }
 
 /**
- * Groups the officials whose position number is not registered by department. Each group has its first office, and the
- * department's name if an existing position supplies it.
+ * Finds the officials whose position number is missing from the position register, and groups them by department. Each
+ * group includes the department's first office. It also includes the department's name, if a registered position states
+ * it.
  */
 export async function groupUnregisteredPositions(db: Reader, ability: Ability) {
   const officials = await withoutPost(db)

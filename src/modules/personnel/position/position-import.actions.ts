@@ -1,4 +1,4 @@
-// Reads a table of posts and applies it to the register.
+// Imports a spreadsheet of positions into the position register.
 import {type Caller, can, canSome, type Deps, isDuplicateKeyError, type Tx, transact} from '#core'
 import {conflict, forbidden, readJson} from '#lib'
 import {
@@ -61,8 +61,8 @@ const splitRange: Split = (text, beside) => {
 }
 
 /**
- * Splits the levels off a title such as `นักจัดการงานทั่วไปปฏิบัติการ/ชำนาญการ`. The title stays whole if the level
- * columns contradict it.
+ * Splits an imported position title that ends in levels. For example, `นักจัดการงานทั่วไปปฏิบัติการ/ชำนาญการ` is a job
+ * title followed by two levels. Returns null, leaving the title whole, if the row's level columns contradict it.
  */
 const splitTitle: Split = (text, beside) => {
   const [first = '', ...higher] = text.replace(/\)\s*$/, '').split(rangeSeparator)
@@ -120,7 +120,8 @@ export function buildPositionImportFormat(
     name: 'positions',
     maxRows: maxListImportRows,
     columns: [
-      // The unit column comes first, so that an unrecognised subheading between rows is treated as an office name.
+      // A sheet may have subheading rows between its data rows. Keep the unit column first in this array, so that an
+      // unrecognised subheading is read as a unit's name.
       column('unitId', unit, {also: alternativePersonnelHeadings.unit, between: true}),
       {
         field: 'group',
@@ -287,7 +288,10 @@ export const applyPositionImport: JobRunner = async (deps, run) => {
   }
 }
 
-/** Adds positions in groups by start date, because each position's first dated state begins on that date. */
+/**
+ * Inserts imported positions in one batch per start date. Each position's history must begin on its own start date, and
+ * `addPositions` takes only one date per call.
+ */
 export async function addImportedPositions(tx: Tx, posts: readonly Pick<AcceptedPositionRow, 'post'>[]): Promise<void> {
   const byDay = Map.groupBy(posts, ({post}) => post.since)
   for (const [since, some] of byDay) {

@@ -11,7 +11,8 @@ export const positionImports = entity('positionImport', {
   name: 'fileName',
   page: {label: 'positionImport.record', href: positionImportPath},
   as: {fileName: 'file'},
-  // Not logged, because the event records its own type, time and actor, and each added position has its own event.
+  // These columns are left out of the audit trail as redundant. Each event already says who did what and when, and each
+  // imported position gets its own event.
   unlogged: ['accountId', 'accountName', 'state', 'jobId', 'content', 'uploadedAt', 'appliedAt'],
 })
 

@@ -1,4 +1,5 @@
-// Reads posts from a workbook: each row is a post to add, or has all its problems with what to do about them.
+// Parses a workbook of staff positions. Each row yields either a position to add, or a list of its errors with hints on
+// how to fix them.
 
 import type {Message, Problem} from '#lib'
 import {cleanCell, formatRowPositions, type ParsedTable, type RowNote, type TableRow} from '#lib/tables'

@@ -20,7 +20,9 @@ export const levelsByPositionType = {
 } as const satisfies Record<PositionType, readonly string[]>
 export type PositionLevel = (typeof levelsByPositionType)[PositionType][number]
 
-/** Each level once, although ต้น and สูง belong to two types. */
+/**
+ * All position levels, without duplicates. The levels ต้น (primary) and สูง (higher) each occur in two position types.
+ */
 export const positionLevels: readonly PositionLevel[] = [
   ...new Set(positionTypes.flatMap((type) => levelsByPositionType[type])),
 ]
@@ -48,7 +50,10 @@ export const levelRank = (type: PositionType, level: PositionLevel): number =>
 /** Whether this type has this level. */
 export const isLevelOfPositionType = (level: PositionLevel, type: PositionType): boolean => levelRank(type, level) >= 0
 
-/** The only type that has this level; null for ต้น and สูง. */
+/**
+ * Returns the position type to which a level belongs. Returns null for ต้น (primary) and สูง (higher), because more
+ * than one type has those levels.
+ */
 export function inferPositionTypeFromLevel(level: PositionLevel): PositionType | null {
   const types = positionTypes.filter((type) => isLevelOfPositionType(level, type))
   return types.length === 1 ? types[0]! : null
@@ -86,7 +91,10 @@ export function readPositionLevel(text: string, type: PositionType | null): Read
   return parseFailure('positionLevel.otherType', {level, type}, levelsByPositionType[type])
 }
 
-/** The word without `ประเภท` or `ระดับ` before it and without spaces. Codes are in capitals, digits are Arabic. */
+/**
+ * Normalises a position type or level for comparison. Removes spaces and a leading `ประเภท` (type) or `ระดับ` (level),
+ * converts Thai digits to Arabic ones, and upper-cases letters.
+ */
 const normaliseTerm = (text: string): string =>
   arabicDigits(cleanText(text))
     .replace(/\s/g, '')

@@ -24,7 +24,8 @@ export async function listPositionsByNumber(db: Reader, numbers: readonly string
   if (numbers.length === 0 || !(await db.selectFrom('position').select('id').limit(sql.lit(1)).executeTakeFirst()))
     return []
   const keys = new Set(numbers.map(toIdentifierComparisonKey))
-  // The sort key ignores Thai digits and leading zeros, but not a trailing '.0', so that variant is searched too.
+  // Also search for each position number with '.0' appended, such as '12.0' for '12'. The indexed key already treats
+  // '๑๒' and '012' as '12', but not '12.0'.
   const written = new Set([...numbers, ...keys, ...[...keys].map((key) => `${key}.0`)])
   const posts: NumberedPost[] = await readInBatches(new Set([...written].map(positionNumberSortKey)), (batch) =>
     db.selectFrom('position').select(columns).where('numberKey', 'in', batch),
@@ -33,9 +34,9 @@ export async function listPositionsByNumber(db: Reader, numbers: readonly string
 }
 
 /**
- * Loads the candidate positions for several postings and returns a lookup. A position is the official's `own` if its
- * unit is in the official's department. Failing that, a position of the same ministry counts if its department has
- * positions in the official's office, or if the official is seconded and has its title.
+ * Returns a lookup for the positions that a posting's position number could mean. `own` holds the matches in the
+ * official's department. If there are none, a match in the same ministry counts in two cases: its department has
+ * positions in the official's office, or the official is seconded and has the same job title.
  */
 export async function loadPositionCandidates(
   db: Reader,
@@ -68,8 +69,8 @@ export async function loadPositionCandidates(
 }
 
 /**
- * Finds the groups of units in which each of these positions' departments has any position. Each result pairs a
- * department name with a group's key from `departments`.
+ * Finds where each department named in `posts` has positions. `departments` maps a unit's ID to the key of its group of
+ * units. Each returned string is a department name and such a key, joined by a newline.
  */
 async function loadDepartmentLocations(
   db: Reader,

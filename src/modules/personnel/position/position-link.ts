@@ -18,7 +18,10 @@ export type PositionReference = {
   positionTitle: string | null
   unitId: string
   status?: string
-  /** The official's current position, which counts as being in their department wherever they work. */
+  /**
+   * The id of the official's current position. When a position number is looked up, this position is treated as
+   * belonging to the official's department, whichever unit they work in.
+   */
   positionId?: string | null
 }
 
@@ -44,7 +47,10 @@ export const keepsSamePosition = (current: PositionReference, next: PositionRefe
   categoryAndPositionNumberKey(current) === categoryAndPositionNumberKey(next) &&
   positionTitlesMatch(current.positionTitle ?? '', next.positionTitle)
 
-/** Whether the post must be looked up again. */
+/**
+ * Whether an edit to an official, such as a new position number or unit, means that their position must be looked up
+ * again in the position register.
+ */
 export function needsPositionLookup(current: PositionReference, next: PositionReference): boolean {
   const fields = ['positionNumber', 'personnelType', 'positionTitle', 'unitId', 'status'] as const
   return fields.some((field) => current[field] !== next[field]) && !keepsSamePosition(current, next)

@@ -11,7 +11,10 @@ import {formatPositionTypeAndLevels, resolvePositionOccupancy} from './position-
 import {listPositions, type PositionListQuery} from './position-list.store.ts'
 import {type PositionsParams, type PositionWithHolders, withPositionHolders} from './read-positions.ts'
 
-/** Every level and range of levels, type by type, from the lowest level. */
+/**
+ * The labels of every civil service level, and every range of levels, that a position can have. They are ordered by
+ * position type, and then from the lowest level up.
+ */
 const ranks = positionTypes.flatMap((positionType) => {
   const levels: readonly PositionLevel[] = levelsByPositionType[positionType]
   return levels.flatMap((levelLow, index) =>

@@ -4,7 +4,7 @@ import {buildNormalisedSearchText, compareThaiText, stripThousandsSeparators} fr
 import {leftServiceStatus} from '../official/official-status.ts'
 import type {KeysetCursor, PositionFilter} from './position-list.ts'
 
-/** `units` limits the list to these units, null for all. */
+/** The parameters for listing positions. `units` holds the IDs of the units to include, or null for all units. */
 export type PositionListQuery = {filter: PositionFilter; units: string[] | null}
 
 /** Builds the SQL condition that a serving official holds the position. */

@@ -23,8 +23,8 @@ export async function countUnitPositions(db: Reader, unitId: string): Promise<nu
 type Move = {to: string; since: Day; now: string; by: string}
 
 /**
- * Moves positions to the unit `to` from the date `since`, in bulk. A position whose latest state starts on or after
- * that date moves from the start of that state.
+ * Moves many positions to the unit `to`, effective from `since`. If a position's latest change takes effect after that
+ * date, the position moves on that later date instead.
  */
 export async function reassignPositionsToUnit(
   db: Writer,

@@ -25,7 +25,10 @@ import {listPositionsByNumber} from './position-link.store.ts'
 import {lockUnitPositions, reassignPositionsToUnit} from './position-merger.store.ts'
 import type {PositionColumns, PositionTable} from './tables.ts'
 
-/** Adds posts whose first state begins on the same day, null if that is not known. @returns their ids */
+/**
+ * Adds positions to the register. `since` is the date from which they all exist, or null if it is unknown.
+ * @returns their ids
+ */
 export async function addPositions(tx: Tx, rows: readonly NewPosition[], since: Day | null): Promise<string[]> {
   const ids = await positions.addAll(tx, rows, 'created', since ? {after: {since}} : {})
   const posts = rows.map((row, at) => ({...row, id: String(ids[at])}))
@@ -89,7 +92,10 @@ async function lockForUpdate(tx: Tx, id: string, seen: number): Promise<Position
   return row
 }
 
-/** Changes a post from a day on, or corrects a mistake. The kind of staff cannot be changed. */
+/**
+ * Edits a position in the register, either as a change effective from `since` or as the correction of a mistake. The
+ * position's staff category cannot be changed.
+ */
 export async function changePosition(tx: Tx, id: string, change: PositionChange): Promise<void> {
   const {kind, manner, since, reason, version, ...input} = change
   const row = await lockForUpdate(tx, id, version)
@@ -113,7 +119,10 @@ async function setFrozen(tx: Tx, id: string, frozen: 0 | 1, {since, reason, vers
   await saveState(tx, row, {frozen}, {since, reason, verb: frozen ? 'frozen' : 'released', wrong: []})
 }
 
-/** Abolishes a post on a day. @throws Refusal conflict when somebody holds it, or has or will have it after that day */
+/**
+ * Abolishes a position from the date `since`.
+ * @throws Refusal conflict if anyone holds the position at any time after that date
+ */
 export async function abolishPosition(
   tx: Tx,
   id: string,

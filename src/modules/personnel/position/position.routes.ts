@@ -120,7 +120,7 @@ function cellsOf(each: PositionWithHolders, directory: UnitDirectory, t: Transla
 
 const positionRoutePath = `${positionsPath}/:id`
 
-/** The pages of numbered posts. */
+/** Registers the list, detail page and forms for staff positions. */
 export function positionRoutes(router: Routes, deps: Deps): void {
   listRoutes(router, deps, {
     path: positionsPath,
@@ -170,7 +170,7 @@ function positionFormRoutes(router: Routes, deps: Deps): void {
   const nameOf = ({number, title}: PositionTable) => `${number} ${title}`
   const form = formGroup<PositionTable>(router, deps, {
     messages: 'position',
-    // These messages apply only to the correction form; the other forms get their labels from `texts`.
+    // Only the correction form uses this message key prefix. The other position forms get their labels from `texts`.
     keyOf: () => 'personnel.mistake',
     flashOf: (name) => `position.said.${name}`,
     async load(ctx) {

@@ -111,8 +111,8 @@ export async function insertPositionState(db: Writer, row: Post, recorded: Recor
 }
 
 /**
- * Links officials to posts that are new in the register, if their posting names one. The postings stay otherwise
- * unchanged.
+ * Links officials to newly registered positions, if their postings already state one of these position numbers. Nothing
+ * else in the postings is changed.
  */
 export async function linkPositionHolders(db: Writer, numbers: string[]): Promise<void> {
   const officials = await readInBatches(new Set(numbers.flatMap(listPositionNumberSpellings)), (batch) =>
@@ -282,7 +282,10 @@ const selectPermittedPositions = (db: Reader, ability: Ability, action: Action<'
     .where('position.abolishedOn', 'is', null)
     .where(visible(ability, action, 'Position', 'position'))
 
-/** Posts for which an ability allows an action, found by part of the title or number. Abolished posts are left out. */
+/**
+ * Searches positions by part of their title or number. Returns only those that are not abolished and on which the user
+ * may perform `action`.
+ */
 export const searchPermittedPositions = (
   db: Reader,
   ability: Ability,

@@ -10,15 +10,16 @@ import type {PositionReference} from './position-link.ts'
 type NewPosting = {named: PositionReference; officialId: string | null; since: Day | null}
 
 /**
- * Checks that a posting's numbered position can be filled, reporting problems at `positionNumber`. An unregistered
- * number is accepted, because the position register may be incomplete. A different title does not make an occupied or
- * frozen number available.
+ * Checks that an official can be posted to the given position number. Errors are reported on `positionNumber`. An
+ * occupied or frozen position is rejected even if the posting gives it a different title. An unknown number is
+ * accepted, because the position register may be incomplete.
  */
 export async function validatePositionAvailable(tx: Tx, {named, officialId, since}: NewPosting): Promise<Problem[]> {
   if (named.positionNumber === null) return []
   const found = (await loadPositionCandidates(tx.db, [named]))(named)
   const id = (pickMatchingPosition(found, named.positionTitle) ?? pickMatchingPosition(found, null))?.id
-  // with several posts of this number, it is unclear which one is meant
+  // No position matched. If exactly one has this number, it must have been abolished. If several do, it is unclear
+  // which is meant, so report no error.
   if (id === undefined) return found.own.length === 1 ? [problem('abolished')] : []
   const post = await lockForUpdate(tx.db, id)
   if (post.frozen === 1) return [problem('frozen')]
@@ -38,8 +39,8 @@ const problem = (why: string, values?: Record<string, string>): Problem => ({
 })
 
 /**
- * Whether another official's holding conflicts with an open-ended posting that starts on `since`. If the start date is
- * unknown, only the current holder conflicts.
+ * Whether another official's time in a position overlaps a new posting to it, which starts on `since` and has no end
+ * date. If `since` is unknown, only today's holder counts as a conflict.
  */
 const conflictsWithPosting = (each: PositionHolding, since: Day | null, today: Day): boolean =>
   since === null ? isPositionHeldOn(each, today) : each.to === null || each.to > since

@@ -7,8 +7,8 @@ import {mapUnitsToDepartments} from './department.ts'
 import {categoryAndPositionNumberKey, listPositionNumberSpellings} from './position-link.ts'
 
 /**
- * An official who has a position number. `unitId` is the linked position's unit if there is one, because the official
- * may work elsewhere.
+ * An official who has a position number. If the official is linked to a registered position, `unitId` is the unit that
+ * owns the position. This may differ from the unit where the official works.
  */
 export type PositionNumberHolder = {
   personnelType: string

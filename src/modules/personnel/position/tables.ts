@@ -7,9 +7,9 @@ declare module '#core' {
 }
 
 /**
- * The values of a numbered post that have a history. `unitId` is the unit that the post belongs to; its holder may
- * work elsewhere. `administration` is null if not known and must never be guessed, because the governor's powers
- * depend on it.
+ * The columns of a position whose changes are tracked over time. `unitId` is the unit that owns the position, although
+ * its holder may work elsewhere. `administration` is the branch of government, such as central or provincial, or null
+ * if unknown. Never guess it, because the governor's powers depend on it.
  */
 export type PositionColumns = {
   number: string
@@ -26,7 +26,10 @@ export type PositionColumns = {
   frozen: number
 }
 
-/** The post as of today; its history is in `position_state`. Kind, department and number are unique together. */
+/**
+ * A position with its current values. Its history is in the table `position_state`. The combination of kind, department
+ * and number is unique.
+ */
 export type PositionTable = PositionColumns & {
   id: string
   kind: string
@@ -51,8 +54,8 @@ export type PositionStateTable = PositionColumns & {
 }
 
 /**
- * The preview of a workbook of posts, for its sender to accept. `content` has its rows as JSON; the file itself is
- * not kept.
+ * An uploaded workbook of positions, stored so that the uploader can preview it before applying it. `content` holds its
+ * rows as JSON. The file itself is not kept.
  */
 export type PositionImportTable = {
   id: string

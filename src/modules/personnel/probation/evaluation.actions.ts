@@ -48,7 +48,8 @@ function validateEvaluation(
 }
 
 /**
- * Records, corrects or withdraws the date of one evaluation, and keeps the counter in the file in step.
+ * Records, corrects or removes the date of one probation evaluation. Also updates the count of evaluations in the
+ * official's personnel file.
  * @throws Refusal not-found, forbidden, conflict, invalid
  */
 export async function saveProbationEvaluation(

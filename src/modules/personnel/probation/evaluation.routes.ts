@@ -25,8 +25,8 @@ function choiceLabel({number, stored, probation: {since}}: EvaluationChoice, t: 
 }
 
 /**
- * Preselects the evaluation required by the probation stage `key` from a compliance result, or otherwise the next
- * evaluation.
+ * Chooses which probation evaluation to preselect in the form. If the user came from a compliance result, `key`
+ * identifies a stage of the probation, and that stage's evaluation is chosen. Otherwise the next evaluation is chosen.
  */
 function suggestEvaluation(probations: readonly Probation[], law: RuleParametersAndEvaluator, key: string | undefined) {
   const [ofStage] = probations.flatMap((probation, index) => {

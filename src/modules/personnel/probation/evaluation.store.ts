@@ -15,7 +15,10 @@ export const readProbationEvaluations = (db: Reader, officialIds: string[]) =>
     db.selectFrom('probationEvaluation').selectAll().where('officialId', 'in', ids).orderBy('id'),
   )
 
-/** Keeps the evaluations with their probation when its first day is corrected. The caller records the event. */
+/**
+ * Evaluations are linked to their probation by its start date. When that date is corrected, this updates the
+ * evaluations to match. The caller must record the audit event.
+ */
 export async function moveProbationEvaluations(
   tx: Tx,
   before: OfficialTable,

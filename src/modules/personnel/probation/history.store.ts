@@ -20,7 +20,10 @@ export async function readProbations(db: Reader, rows: readonly Probationer[]): 
   )
 }
 
-/** Finds the officials whose order on the result of probation has changed, since its date may have been corrected. */
+/**
+ * Given events that changed personnel orders, lists the officials whose probation result is in one of those orders.
+ * These officials are affected, because the order's date may have been corrected.
+ */
 export async function listOfficialsInProbationOrders(db: Reader, events: readonly RecordedEvent[]): Promise<string[]> {
   const lines = await readInBatches(new Set(events.map(({subjectId}) => subjectId)), (ids) =>
     db

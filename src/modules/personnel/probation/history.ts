@@ -23,9 +23,12 @@ export type Probation = {
   /** The date of the order that states the probation's result. */
   decidedOn: Day | null
   hasPassed: boolean
-  /** The day on which the file ceased to show the probation. */
+  /** The date from which the personnel file no longer showed the official as being on this probation. */
   closedOn: Day | null
-  /** Whether the evaluation count in the personnel file belongs to this probation. */
+  /**
+   * A personnel file has only one counter of probation evaluations, although an official can have several probations.
+   * True if the counter refers to this probation.
+   */
   ownsCounter: boolean
 }
 
@@ -46,7 +49,8 @@ export function listProbations(
   const states = past.toSorted((one, other) => one.recordedAt.localeCompare(other.recordedAt))
   return starts.map((since) => {
     const isInFile = since === row.onProbationSince
-    // The order on the result clears the probation's start date but keeps the evaluation count.
+    // Decide whether the evaluation count in the personnel file belongs to this probation. It can do so even after the
+    // probation has ended, because the order that ends it clears the start date but keeps the count.
     const ownsCounter = isInFile || (!row.onProbationSince && since === starts.at(-1) && row.probationEvaluations > 0)
     const archived = states.findLast(({onProbationSince}) => onProbationSince === since)
     const state = ownsCounter ? row : archived
@@ -71,8 +75,8 @@ export function listProbations(
 }
 
 /**
- * Finds the earliest date on which the personnel file's evaluation count is known to have included a given probation
- * evaluation.
+ * A personnel file counts the completed probation evaluations. This searches the file's history for the earliest date
+ * on which that count is known to have reached `number`.
  */
 function firstCountedOn(
   row: Probationer,
@@ -82,8 +86,9 @@ function firstCountedOn(
 ): Day {
   const states = [...past, row]
   const last = states.findLastIndex(({onProbationSince}) => onProbationSince === since)
-  // Each version of the probation data starts when the previous version was archived. Ignore any period after which the
-  // evaluation count was lowered again, because the higher count was then a mistake.
+  // Find the version of the probation data from which the evaluation count stayed at `number` or higher. If the count
+  // reached `number` earlier and was lowered again, that was a mistake and is ignored. Each version starts when the
+  // previous one was archived.
   const first = states.findLastIndex((state, index) => index <= last && state.probationEvaluations < number) + 1
   const instants = [row.createdAt, ...past.map(({recordedAt}) => recordedAt)].slice(first, last + 2)
   const days = first <= last ? instants.map((instant) => bangkokDay(instant)) : []

@@ -15,8 +15,8 @@ const stageNames = {
 type Stage = keyof typeof stageNames
 
 /**
- * Builds the occurrence key of a probation stage. The first stage of the first probation has an empty key, to match the
- * single result that earlier releases stored.
+ * Builds the key that identifies a probation stage in compliance results, such as `1-extension`. The first stage of the
+ * first probation has the key ''. Earlier releases stored only one result, under that key.
  */
 export const probationStageKey = (index: number, stage: Stage): string =>
   index === 0 && stage === 'initial' ? '' : `${index + 1}-${stage}`

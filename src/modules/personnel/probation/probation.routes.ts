@@ -27,7 +27,10 @@ import {
   resolveProbationStatus,
 } from './probation.ts'
 
-/** A placeholder due date for people who only await the order on the result, so that they sort last. */
+/**
+ * The sort date for officials with no probation evaluation left, who only await the order that states the result. It
+ * puts them at the end of the list.
+ */
 const nothingDue = '9999-12-31'
 
 /** Adds due dates and a status to each probation, and sorts by the next due date and then by name. */

@@ -11,7 +11,7 @@ type ProbationQuery = {units: readonly string[] | null; may: 'read' | 'export'}
 
 export type ProbationRow = Awaited<ReturnType<typeof listProbationers>>[number]
 
-/** The officials of whose probation the reader may know. */
+/** Builds the SQL condition for the officials whose probation status the user may read. */
 const visibleProbationers = (ability: Ability) => visible(ability, 'read', 'Official', 'official', 'onProbationSince')
 
 /** Civil servants on probation. */

@@ -22,7 +22,10 @@ const maxNotified = 3
 /** The officials with one probation status. `named` is empty if there are too many to list on the Today page. */
 type Group = {count: number; dueOn: Day | null; named: {id: string; name: string; next: Day | null}[]}
 
-/** The overdue evaluations, and the officials who have had every evaluation and wait for the order with the result. */
+/**
+ * Lists HR's tasks about officials on probation. They cover overdue evaluations, and officials who have been fully
+ * evaluated but still need an order that states the result.
+ */
 export const probationTasks: ReadTasks = async (deps, {ability}) => {
   if (!canSome(ability, 'draft', 'Order')) return []
   const [counts, law] = await Promise.all([countProbationersByProgress(deps.db, ability), loadProbationRules(deps)])

@@ -54,7 +54,7 @@ export async function loadProbationRules(deps: Deps): Promise<ProbationLaw> {
   return {firstMonths, all}
 }
 
-/** Returns the number of evaluations that the law required on `day`, the start date of the probation. */
+/** Returns how many evaluations the law requires for a probation that started on `day`. */
 export function countRequiredEvaluations({periods}: RuleParametersAndEvaluator, day: Day): number {
   const period = periods.findLast(({from}) => from <= day) ?? periods[0]
   return Number(period?.parameters.evaluations)

@@ -89,7 +89,10 @@ function recordDocument({file, moment, today, orders, keeper}: PrintoutData) {
 const typedEducation = (education: string | null) =>
   education === null ? [] : [{days: t('official.paper.notKnown'), what: education, beside: ''}]
 
-/** Entries of a kind as of a moment, earliest first, as usual on paper. */
+/**
+ * Builds the printout's rows for one type of personnel file entry, as the file stood at `at`. The oldest entry comes
+ * first, as is usual in paper records.
+ */
 function rowsOf(entries: OfficialFile['entries'], name: string, at: AsOfAndKnownDates) {
   const kind = entryKinds.find((each) => each.name === name)
   if (!kind) throw new Error(`no kind of entry ${name}`)
@@ -105,15 +108,18 @@ function rowsOf(entries: OfficialFile['entries'], name: string, at: AsOfAndKnown
 
 type Serving = {file: PrintoutData['file']; at: AsOfAndKnownDates; orders: PrintoutData['orders']}
 
-/** Posts, pay and status in one table by day, each change with its order. */
+/**
+ * Builds an official's service history table, with one row for each date on which their position, salary or status
+ * changed. Each row cites the personnel order behind the change.
+ */
 function serviceRows({file, at, orders}: Serving) {
   const {posting, salary, status} = filterOfficialHistoryAsOf(file.rows, at)
   const of = (rows: readonly {id: string; validFrom: Day | null}[]) => rows.map(({id, validFrom}) => ({id, validFrom}))
   const all = [...of(posting), ...of(salary), ...of(status)]
   const days = [...new Set(all.map(({validFrom}) => validFrom))].sort((a, b) => ((a ?? '') < (b ?? '') ? -1 : 1))
   const rows = days.map((on) => {
-    // Omit a posting from the time before the official moved in, because a newcomer's file shows the local position for
-    // that time too.
+    // Show no posting for dates when the official still worked elsewhere. After a transfer into the province, the
+    // personnel file holds the new position even for those earlier dates.
     const wasElsewhere = status.find(({validFrom}) => (validFrom ?? '') <= (on ?? ''))?.isElsewhere
     const post = wasElsewhere ? undefined : posting.find(({validFrom}) => validFrom === on)
     const pay = salary.find(({validFrom}) => validFrom === on)
@@ -179,8 +185,8 @@ async function printRecord(ctx: Ctx, deps: Deps): Promise<void> {
 }
 
 /**
- * Finds who keeps the official's legal register (ก.พ.7) according to the personnel file. The caller falls back to the
- * position's value.
+ * Returns who keeps the official's statutory service record (form ก.พ.7), as stated in the personnel file. If this is
+ * null, the caller uses the keeper recorded for the official's position.
  */
 function findRegisterKeeper(
   entries: PrintoutData['file']['entries'],

@@ -1,4 +1,5 @@
-// Only readers who may see everything in the record may print it, so that it is never incomplete.
+// Decides who may print an official's personnel record. The user must be allowed to see every field in it, so that a
+// printout is never incomplete.
 import {type Caller, can} from '#core'
 import {entryKinds} from '../entry/entry-kind.ts'
 
@@ -12,7 +13,8 @@ const shown = [...fields, ...entryKinds.filter(({narrow}) => !narrow).map(({read
 export const canPrintPersonnelRecord = (may: (field: string) => boolean): boolean => shown.every(may)
 
 /**
- * Whether the user may print the record for an official's new office. It includes leave, which API tokens may not read.
+ * Whether the user may print the personnel record that goes to the new office of an official who transfers out. It
+ * includes leave data, so it is not available with an API token.
  */
 export const canPrintMoveOutRecord = ({ability, actor}: Caller, row: {id: string; unitId: string}): boolean =>
   !actor.token && can(ability, 'read', 'OfficialLeave', row)

@@ -42,14 +42,15 @@ const noticeBody = (unitId: string, {year, count, civil, province, since}: Facts
   })
 
 /**
- * Builds the id of a year's wording by replacing the last four characters of the province's id with the year, because
- * an announcement has no record of its own.
+ * A retirement announcement has no database record, but its custom wording must be stored under an ID. Builds that ID
+ * by replacing the last four characters of the province's ID with the year.
  */
 const idOfYear = (provinceId: string, year: number): string => `${provinceId.slice(0, -4)}${year}`
 
 /**
- * Returns the ID under which the custom wording of a year's retirement announcement is stored. Wording stored under the
- * plain province ID, without a year, is used only for the fiscal year in which it was saved.
+ * Returns the ID under which the edited text of a year's retirement announcement is stored. Normally, the ID combines
+ * the province's ID and the year. Text stored under the province's ID alone is a fallback, and applies only to the
+ * fiscal year in which it was saved.
  */
 export async function findRetirementNoticeWordingId(db: Reader, provinceId: string, year: number): Promise<string> {
   const id = idOfYear(provinceId, year)
@@ -59,8 +60,9 @@ export async function findRetirementNoticeWordingId(db: Reader, provinceId: stri
 }
 
 /**
- * Resolves the ID of a retirement announcement's wording to its province and fiscal year.
- * @throws Refusal not-found unless the ID belongs to a province or to one of its upcoming announcements.
+ * Finds the province and fiscal year of a retirement announcement from the ID under which its wording is stored. That
+ * is either the ID of one upcoming year's announcement, or the province's own ID, which means the current year.
+ * @throws Refusal not-found for any other ID
  */
 async function provinceAndYear(db: Reader, id: string, today: Day) {
   for (const province of (await loadUnitDirectoryOnDate(db)).values()) {
@@ -75,8 +77,8 @@ async function provinceAndYear(db: Reader, id: string, today: Day) {
 }
 
 /**
- * The retirement announcement as an editable document. Each year has its own wording, but signed copies are attached to
- * the province, so that those of past years stay accessible.
+ * Makes the wording of the yearly retirement announcement editable, separately for each year. Signed copies are
+ * attached to the province's record instead of to a year, so that those of past years stay accessible.
  */
 export const editableRetirementNotice: EditableDocument = {
   name: noticeKind,

@@ -31,7 +31,7 @@ export const retirementFiscalYear = (retiresOn: Day): number => fiscalYearOf(add
 const choices = {kind: personnelTypes, type: positionTypes, level: positionLevels} as const
 export type RetirementFilterName = keyof typeof choices
 
-/** What the table of years can be broken down by. */
+/** The ways to break down the yearly retirement counts: by staff category, rank or unit. */
 export const retirementBreakdowns = ['kind', 'rank', 'unit'] as const
 export type RetirementBreakdown = (typeof retirementBreakdowns)[number]
 

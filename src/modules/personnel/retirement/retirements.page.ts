@@ -71,7 +71,7 @@ type RetirementsPageData = {
   later: boolean
   /** Whether the user may export any of the listed officials. */
   exports: boolean
-  /** Whether the reader may print the notice of a year. */
+  /** Whether the user may print the announcement of a year's retirements. */
   announces: boolean
   /** Whether the user may see only their own retirement date, in which case the figures do not describe their unit. */
   isOwnOnly: boolean

@@ -193,7 +193,10 @@ async function loadDepartureOrders(ctx: Ctx, {db}: Deps, {rows, reading}: Awaite
 /** The row limit of the retirement announcement, high enough to include everyone who retires in a year. */
 const maxNoticeRows = 20_000
 
-/** Shows the printable retirement announcement of a fiscal year. Only registrars may open it. */
+/**
+ * Shows the printable announcement of who retires in a fiscal year. Only users who may correct personnel files can open
+ * it.
+ */
 async function printNotice(ctx: Ctx, deps: Deps): Promise<void> {
   const {ability, years, filter, directory, asked: params} = await readRequest(ctx, deps)
   if (!canSome(ability, 'correct', 'Official')) throw notFound()

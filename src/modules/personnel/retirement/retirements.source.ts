@@ -34,7 +34,8 @@ export const retirementsSource = (
       value: (row) => row.personnelType,
       order: personnelTypes,
     },
-    // The first day out of service, 1 October, is in the following fiscal year, so the year is a column of its own.
+    // This date cannot be used to group by fiscal year. It is the first day out of service, 1 October, which already
+    // falls in the next fiscal year. The separate `year` column is for grouping.
     {
       name: 'retiresOn',
       label: t('personnel.retirement.on'),

@@ -157,7 +157,8 @@ const selectDepartureLines = (db: Reader, ability: Ability) =>
     .selectFrom('personnelOrderLine as line')
     .innerJoin('personnelOrder', 'personnelOrder.id', 'line.orderId')
     .where('line.action', 'in', orderActions.filter(isDepartureAction))
-    // Applied orders are excluded: an official who still serves after such an order has since returned.
+    // Ignore departure orders that have already been applied. If the official is in service despite such an order, they
+    // left and later returned.
     .where(
       'personnelOrder.state',
       'in',

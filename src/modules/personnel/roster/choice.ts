@@ -93,9 +93,9 @@ export const toRosterQueryParams = ({columns, ...filters}: RosterOptionsInput) =
 type Filter = {name: RosterColumnName; passes(value: ColumnValue): boolean}
 
 /**
- * The retirement filter compares the last day in service (30 September) rather than the stored retirement date (1
- * October), so that a fiscal year's date range finds that year's retirees. If the range ends on 1 October, the stored
- * date is compared instead.
+ * Converts the user's date range to a range of stored retirement dates. An official's last day is 30 September, but the
+ * stored date is 1 October. The range is shifted by one day, so that searching a fiscal year finds that year's
+ * retirees. A range that already ends on 1 October is not shifted.
  */
 function retirementRange({retiresOnFrom: from, retiresOnTo: to}: RosterOptionsInput) {
   if (to?.endsWith('-10-01')) return {from, to}
@@ -133,7 +133,7 @@ export const formatRosterFilterValue = (
     ? t('roster.anyStatus')
     : formatRosterValue(name, value === unrecordedFilterValue ? null : value, directory, t)
 
-/** The offices with people whom the reader may see. */
+/** Returns the IDs of the offices in which the user may read officials' records. */
 function agenciesOf(ability: Ability, directory: UnitDirectory): string[] {
   const reached = new Set((resolveOfficialScope(ability, 'read').units ?? []).map((id) => directory.get(id)?.officeId))
   return [...directory.keys()].filter((id) => reached.has(id))

@@ -72,13 +72,19 @@ function retirementOf(row: RosterRow, {breaks, day}: RosterCellContext): Day | n
   return (findOngoingServiceBreak(breaks(row))?.from ?? day) < row.retiresOn ? null : row.retiresOn
 }
 
-/** The fiscal year of the last day in service, as on the page of retirements. */
+/**
+ * Returns the fiscal year in which an official retires. As on the retirements page, this is the year that contains the
+ * last day in service.
+ */
 function retirementYearOf(row: RosterRow, facts: RosterCellContext): string | null {
   const day = retirementOf(row, facts)
   return day === null ? null : String(retirementFiscalYear(day))
 }
 
-/** Every degree with its major, and the education that was typed into the file. */
+/**
+ * Formats an official's degrees and majors as a comma-separated list, followed by the free-text education field of the
+ * personnel file.
+ */
 function degreesOf(row: RosterRow, {degrees}: RosterCellContext): string | null {
   const names = degrees(row).map(({details}) => [details.degree, details.major].filter(Boolean).join(' '))
   return [...new Set([...names, row.education])].filter(Boolean).join(', ') || null

@@ -39,8 +39,8 @@ import {
 export type Roster = Awaited<ReturnType<typeof createRosterLoader>>
 
 /**
- * Opens a roster of the officials in the units where the user may perform `action`. The user's own file is included
- * only if it is in one of those units.
+ * Creates the loader for a staff roster. The roster covers the units in which the user has the `action` permission. The
+ * user's own personnel file is included only if it belongs to one of those units.
  */
 export async function createRosterLoader(
   deps: Deps,
@@ -109,7 +109,7 @@ export async function createRosterLoader(
   }
 
   const unitId = [agency ?? '', ...directory.keys()].find((id) => scope.units?.includes(id) ?? directory.has(id))
-  /** Reads all rows, each with its values in these columns. */
+  /** Loads all rows of the staff roster, with the values of the named columns. */
   const rowsWith = (names: readonly RosterColumnName[]): Promise<readonly RosterRowWithValues[]> =>
     readValuedRows(deps.db, deps, ability, action, JSON.stringify({...choice, columns: []}), today, names.toSorted())
   return {choice, day, today, directory, unitId: unitId ?? '', batches, factsOf, rowsWith}

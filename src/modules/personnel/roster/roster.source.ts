@@ -1,4 +1,4 @@
-// The columns of a roster as the columns by which the staff list and its workbook are sorted and counted.
+// Defines how the staff list and its exported workbook can be sorted and grouped by each roster column.
 import type {Ability, Translate} from '#core'
 import type {ListColumn} from '#services/lists'
 import type {UnitDirectory} from '../unit/unit-directory.ts'
@@ -27,7 +27,10 @@ const options: Partial<Record<RosterColumnName, Partial<ListColumn<RosterRowWith
   salary: {sortOnly: true},
 }
 
-/** A column is offered if the reader may read it in some unit. Its value is hidden in the rows of all other units. */
+/**
+ * Lists the columns by which the staff roster can be sorted and grouped. A column is included if the user may read it
+ * for at least one unit. Its values are hidden for officials of the other units.
+ */
 export const rosterListColumns = (
   ability: Ability,
   directory: UnitDirectory,

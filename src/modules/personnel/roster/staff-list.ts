@@ -1,5 +1,6 @@
-// Converts between the staff list's URL and a roster choice. The staff list normally reads from an index, but uses a
-// roster when extra columns or filters are chosen.
+// A roster is a list of officials with user-chosen columns and filters. This file converts those choices to and from
+// the staff list's URL. The staff list normally reads from an index, and switches to a roster query when extra columns
+// or filters are chosen.
 import type {Ability} from '#core'
 import {type Day, readNationalId} from '#thai'
 import {withQuery} from '#web'
@@ -25,20 +26,23 @@ const detailFields = [
 ] as const satisfies (keyof RosterOptionsInput)[]
 
 /**
- * Maps a roster field to its query parameter in the staff list. `level` becomes `rank`, because the staff list's own
- * `level` excludes the position type.
+ * Returns the staff list's query parameter for a roster filter. The names match, except that `level` becomes `rank`.
+ * The staff list already uses `level` for a different filter, which ignores the position type.
  */
 export const toStaffListParameter = (name: string): string => (name === 'level' ? 'rank' : name)
 
-/** Picks the staff list's query parameters that need a roster. */
+/**
+ * Picks the staff list's query parameters that the basic list query cannot handle. These need the roster query, which
+ * loads more details about each official.
+ */
 export const pickRosterParameters = (query: Record<string, string>): [string, string][] =>
   detailFields
     .map(toStaffListParameter)
     .flatMap((name): [string, string][] => (query[name] ? [[name, query[name]]] : []))
 
 /**
- * Converts the staff list's query parameters to the roster columns and filters that select the same officials. A search
- * for a national ID is omitted, because the result can be saved.
+ * Converts the staff list's URL parameters into the columns and filters of a roster (staff report) of the same
+ * officials. A search for a national ID is dropped, so that the ID is not stored if the user saves the roster.
  * @throws Refusal invalid
  */
 export function staffListToRosterOptions(

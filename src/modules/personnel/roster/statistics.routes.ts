@@ -62,7 +62,7 @@ async function statisticsOf(roster: Roster, chosen: readonly Dimension[], t: Tra
   }
 }
 
-/** The first age of each band. */
+/** The lower bounds of the age groups in the staff statistics: under 25, 25 to 29, and so on. */
 const bands = [0, 25, 30, 35, 40, 45, 50, 55, 60]
 
 const ageGroups = (counts: Counts, t: Translate): Group[] =>

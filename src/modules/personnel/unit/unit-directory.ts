@@ -8,8 +8,8 @@ import {allUnits, listChangedUnitStates, listUnitsOnDate} from './unit.store.ts'
 import {isSubunitWithinOffice, type Unit, unitKinds} from './unit.ts'
 
 /**
- * `label` is the name, with the office after it for a group. `officeId` is the office that a group belongs to; for
- * other units, the unit itself.
+ * A unit with its display label and its office. For a work group, `label` also names the parent office, and `officeId`
+ * is that office's ID. For any other unit, they are its own name and ID.
  */
 export type DirectoryUnit = Unit & {label: string; officeId: string}
 
@@ -59,13 +59,13 @@ export async function loadUnitLetterheads(db: Reader, ids: string[], on?: Day): 
   return new Map(ids.map((id) => [id, directory.get(id)?.label ?? '']))
 }
 
-/** The office that a group belongs to; for other units, the unit itself. */
+/** If the unit is a work group within an office, returns that office's id. For any other unit, returns its own id. */
 export const findOfficeIdOfUnit = async (db: Reader, id: string): Promise<string> =>
   (await loadUnitDirectoryOnDate(db)).get(id)?.officeId ?? id
 
 const kindOrder: readonly string[] = unitKinds
 
-/** Sorts siblings as an office lists them: its own groups last, the others by kind, then by name. */
+/** Sorts units that have the same parent by kind, then by name. An office's internal work groups come last. */
 export const sortSiblingUnits = <U extends Pick<Unit, 'kind' | 'name'>>(units: readonly U[]): U[] =>
   [...units].sort((a, b) => kindOrder.indexOf(a.kind) - kindOrder.indexOf(b.kind) || compareThaiText(a.name, b.name))
 
@@ -90,7 +90,10 @@ export const unitFilter = (directory: UnitDirectory): ListFilterField => ({
   options: [...directory.values()].filter((each) => each.closedOn === null).map(({id, label}) => ({value: id, label})),
 })
 
-/** The event of a list's export, which is recorded under a unit. `unitId` is empty while there are no units. */
+/**
+ * Returns a function that builds the audit event for exporting a list, given the number of rows. The event is logged
+ * under the unit `unitId`, which is '' if the installation has no units yet.
+ */
 export const createUnitExportEventBuilder =
   (type: string, unitId: string, params: Record<string, unknown> = {}): SpreadsheetExport['eventOf'] =>
   (rows) => ({type, subject: 'Unit', subjectId: unitId, unitId: unitId || null, after: {rows, ...params}})

@@ -50,8 +50,9 @@ export async function moveMergedUnitStaff(
 type Posting = OfficialHistoryRow & PostingColumns
 
 /**
- * Builds an official's posting in the new unit. A posting that starts on or after the merger date is replaced and keeps
- * its start date.
+ * Builds the posting that an official gets when their unit is merged into another. It normally starts on the merger
+ * date, `since`. If the existing posting starts on or after that date, the new one replaces it and keeps its start
+ * date.
  */
 function moveOf(
   officialId: string,

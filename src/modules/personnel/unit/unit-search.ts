@@ -8,7 +8,10 @@ import {loadUnitDirectoryOnDate, type UnitDirectory} from './unit-directory.ts'
 
 const withoutDots = (text: string) => text.replaceAll('.', '')
 
-/** The open units with their search keys. Offices come before groups. */
+/**
+ * Lists the units that are not closed, with their names and abbreviations normalised for searching. Offices are sorted
+ * before the work groups within offices.
+ */
 const searchedUnitsOf = (directory: UnitDirectory) =>
   [...directory.values()]
     .filter(({closedOn}) => closedOn === null)

@@ -29,7 +29,8 @@ type SeedCounts = {added: number; known: number}
 export async function createUnitImportHandler(_deps: Deps, {ability}: Caller): Promise<ImportHandler<UnitField>> {
   if (!canSome(ability, 'import', 'Unit')) throw forbidden()
   return {
-    // No province exists before the first import, so saved import choices belong to the installation.
+    // The user's answers to import questions are saved for the whole installation (`unitId: null`), because no province
+    // exists until units have been imported.
     office: {area: 'personnel', unitId: null},
     from: {label: 'personnel.unit.import.title', href: `${unitsPath}/import`},
     form: unitImportFormat,
@@ -41,7 +42,10 @@ export async function createUnitImportHandler(_deps: Deps, {ability}: Caller): P
   }
 }
 
-/** Imports a table of units from the command line. Nothing is added while a question about the table is unanswered. */
+/**
+ * Imports organisational units from a spreadsheet for the command line. If the file needs clarification, such as what a
+ * column means, it adds nothing and returns the questions.
+ */
 export async function importUnits(
   deps: Deps,
   caller: Caller,
@@ -136,7 +140,10 @@ function newUnit({name, abbreviation, ministry, kind}: UnitImportRow, parent: Un
   }
 }
 
-/** Checks that every unit except a province has a valid place in a tree. */
+/**
+ * Validates imported units. A province must have no parent, and every other unit must have a valid one. Abbreviations
+ * must not already be in use.
+ */
 function validateNewUnits(known: readonly Unit[], added: readonly Unit[]): Problem[] {
   const all = [...known, ...added]
   const taken = new Map(

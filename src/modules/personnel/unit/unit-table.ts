@@ -44,8 +44,8 @@ export function parseUnitImportRows(
 }
 
 /**
- * Parses a province's units from a CSV file that raises no questions, such as the supplied file. The table has no
- * dates, so `today` is arbitrary.
+ * Parses a province's units from a CSV file that needs no clarification from a user, such as the file shipped with
+ * Mukda. The parser requires `today`, but any value works because the file contains no dates.
  */
 export const parseUnitsCsv = (bytes: Uint8Array): UnitImportRow[] =>
   parseUnitImportRows(readTable(parseCsvSheets(bytes, sheetLimits), unitImportFormat, {today: '2000-01-01'}), [])
@@ -128,7 +128,10 @@ function unknownUnits(rows: readonly NumberedUnitRow[], known: readonly Unit[]):
   )
 }
 
-/** Sorts parents before their children. @throws Refusal when units form a circle in either of the two trees */
+/**
+ * Sorts imported units so that parents come before their children.
+ * @throws Refusal if the `parent` links or the `reportsTo` links form a cycle
+ */
 function sortParentsFirst(rows: readonly NumberedUnitRow[], sheets: readonly string[]): NumberedUnitRow[] {
   const named = byName(rows)
   const rowOf = (name: string | null) => (name === null ? null : (named.get(normaliseUnitName(name))?.[0] ?? null))

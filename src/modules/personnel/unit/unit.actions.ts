@@ -60,7 +60,8 @@ function requireParentPermission(tx: Tx, units: readonly Unit[], id: string | nu
 type Change = {since: Day | null; verb: string; mergedIntoId?: string}
 
 /**
- * Writes a change of a unit that counts from a day, or with `since` null, corrects a mistake.
+ * Saves a change to a unit, effective from the date `since`. If `since` is null, the change corrects a mistake in the
+ * unit's latest details instead.
  * @throws Refusal invalid at `since`, or at `abbreviation` when another unit has it; conflict
  */
 async function changeUnit(tx: Tx, unit: Unit, changes: Partial<Unit>, {since, verb, mergedIntoId}: Change) {
@@ -131,7 +132,10 @@ export async function renameUnit(tx: Tx, id: string, input: UnitRenameInput): Pr
   await changeUnit(tx, unit, {name, abbreviation, ministry}, when)
 }
 
-/** Moves a unit in one of the trees from a day on. @throws Refusal as `changeUnit`; forbidden */
+/**
+ * Changes the unit that a unit belongs to, or the one that it reports to, effective from `since`.
+ * @throws Refusal as `changeUnit`; forbidden
+ */
 export async function moveUnit(tx: Tx, id: string, {since, version, ...input}: UnitMoveInput): Promise<void> {
   const {unit, units} = await loadUnit(tx, id, version, 'move')
   if (unit.kind === 'province') throw conflict('personnel.unit.provinceStays')
@@ -257,8 +261,8 @@ async function redate(tx: Tx, last: UnitStateTable, previous: UnitStateTable | u
 }
 
 async function withdrawChange(tx: Tx, unit: Unit, last: UnitStateTable, previous: UnitStateTable | undefined) {
-  // To undo a closure, take the values from the closure's own history row instead of the previous row. The closure
-  // replaced any other change made on the same date, which would otherwise be lost.
+  // To undo a unit's closure, restore the values in the closure's own history row, not those in the row before it. If
+  // the unit was also changed on the closing date, only the closure's row holds that change.
   const source = last.closed === 1 ? last : previous
   if (!source) throw invalidField('manner', 'personnel.mistake.first')
   const state = toOpenUnitState(source)

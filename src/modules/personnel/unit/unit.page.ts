@@ -136,7 +136,10 @@ function noteOf(each: Unit, unit: Unit, units: readonly Unit[], t: Translate): s
   return null
 }
 
-/** The former states of the unit, newest first, each with what was different. */
+/**
+ * Builds the unit's history, newest first. Each entry has a date and sentences on what changed, such as a renaming or a
+ * merger.
+ */
 function describeStates(states: readonly UnitStateTable[], named: FindUnit, lang: Lang, t: Translate) {
   return states.map((state, at) => ({
     since: state.validFrom ? formatDay(state.validFrom, lang, 'short') : t('personnel.unit.sinceUnknown'),

@@ -25,7 +25,7 @@ type UnitsPageData = {
   people: ReadonlyMap<string, number> | null
   asked: UnitsParams
   today: Day
-  /** Why the day in the address could not be read. */
+  /** The error message if the date in the URL could not be parsed. */
   dayProblem: string | null
   typedDay: string
 }
@@ -93,14 +93,20 @@ type UnitNode = {
   people: number | null
   /** The number of staff including all subunits. */
   peopleInAll: number | null
-  /** A note naming the unit's parent in the other tree (belongs to or reports to), if that parent differs. */
+  /**
+   * A unit can belong to one parent but report to another. The page shows one of these two hierarchies. This note names
+   * the unit's parent in the other one, or is null if they are the same.
+   */
   elsewhere: string | null
   belowLabel: string
   isOpen: boolean
   children: UnitNode[]
 }
 
-/** The units that match the text, and those above them; without a text, all units. The province is unfolded. */
+/**
+ * Builds the tree of units for the page. With a search text, it contains only the matching units and their ancestors.
+ * The province's node starts expanded.
+ */
 function treeOf({units, people, asked: params}: UnitsPageData, t: Translate): UnitNode[] {
   const link = parentColumnByTree[params.tree]
   const byId = new Map(units.map((unit) => [unit.id, unit]))

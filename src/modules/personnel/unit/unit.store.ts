@@ -31,7 +31,7 @@ export const findVisibleUnit = (db: Reader, ability: Ability, id: string): Promi
     .where(visible(ability, 'read', 'Unit', 'unit'))
     .executeTakeFirst()
 
-/** Those of these units that the reader may read, by id. */
+/** Loads the given units, keyed by ID. Units that the user may not read are left out. */
 export async function loadVisibleUnitsById(db: Reader, ability: Ability, ids: string[]): Promise<Map<string, Unit>> {
   const rows = await readInBatches(ids, (batch) =>
     db
@@ -43,7 +43,7 @@ export async function loadVisibleUnitsById(db: Reader, ability: Ability, ids: st
   return new Map(rows.map((row) => [row.id, row]))
 }
 
-/** Locks the trees of a province, so that only one transaction changes them at a time. */
+/** Locks the province's row, so that only one transaction at a time can change the hierarchy of its units. */
 export async function lockProvince(db: Writer, provinceId: string): Promise<void> {
   await lockRow(db, db.selectFrom('unit').select('id').where('id', '=', provinceId)).execute()
 }
@@ -75,7 +75,10 @@ export async function listUnitsOnDate(db: Reader, day: Day): Promise<Unit[]> {
   })
 }
 
-/** The states of a unit, newest first, without corrected ones. */
+/**
+ * Lists the history of a unit's details, such as its name and parent, newest first. Rows that a correction replaced are
+ * left out.
+ */
 export const listUnitStates = (db: Reader, unitId: string): Promise<UnitStateTable[]> =>
   db
     .selectFrom('unitState')
@@ -86,7 +89,10 @@ export const listUnitStates = (db: Reader, unitId: string): Promise<UnitStateTab
     .orderBy('id', 'desc')
     .execute()
 
-/** The names and places of the units that were ever changed, oldest first. */
+/**
+ * Lists the history of every unit that was ever changed, oldest first. Each row holds the unit's name, type and parent
+ * unit from a given date.
+ */
 export function listChangedUnitStates(db: Reader) {
   const states = db.selectFrom('unitState').where('supersededAt', 'is', null)
   return states
@@ -109,7 +115,7 @@ export async function loadUnitRenameDates(db: Reader, ids: string[], today: Day)
   return since
 }
 
-/** Loads a unit's current dated state. */
+/** Loads the latest row of a unit's history, ignoring rows that have been superseded. */
 export const loadLatestUnitState = (db: Reader, unitId: string): Promise<UnitStateTable> =>
   db
     .selectFrom('unitState')
@@ -131,7 +137,8 @@ export const unitRows = withEvents('unit', {
 
 /** Adds units with their first state. Each must come after the one it belongs to. */
 export async function insertUnits(db: Writer, units: Unit[], now: string): Promise<void> {
-  // a unit may report to one that is added only after it, so at first it reports to its parent
+  // A unit's `reportsToId` may refer to a unit that has not been inserted yet. So insert every unit as reporting to its
+  // parent, and set the real value afterwards.
   const rows = units.map((unit) => ({...unit, reportsToId: unit.parentId}))
   await inBatches(rows, (batch) => db.insertInto('unit').values(batch).execute(), 200)
   for (const {id, parentId, reportsToId} of units)

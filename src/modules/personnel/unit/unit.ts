@@ -46,7 +46,7 @@ export function collectUnitSubtree(units: readonly Linked[], id: string, tree: U
   return found
 }
 
-/** The values of a unit that have a history. */
+/** The attributes of an organisational unit whose changes are tracked by date, such as its name and parent unit. */
 export type UnitState = Pick<
   UnitStateTable,
   'name' | 'abbreviation' | 'parentId' | 'reportsToId' | 'ministry' | 'kind' | 'closed' | 'mergedIntoId'
@@ -55,8 +55,8 @@ export type UnitState = Pick<
 type Place = Pick<UnitState, 'parentId' | 'reportsToId'>
 
 /**
- * A change may not begin in the future or before the latest one, because a unit's history is written in order.
- * `latest` is the first day of the present state, null if that is not known.
+ * Validates the date on which a change to a unit takes effect. It may not be in the future or before the previous
+ * change, because a unit's history is written in order. `latest` is the previous change's date, or null if unknown.
  */
 export function validateUnitChangeDate(since: Day, latest: Day | null, today: Day): Problem | null {
   if (since > today) return buildFieldError('since', 'personnel.unit.dayAhead', {today})

@@ -1,4 +1,4 @@
-// Reads the texts of some rows of a workbook again, for rows that are refused.
+// Rereads the original cell texts of the workbook rows that an import rejected.
 import {runInWorker} from '#lib/sheets'
 import type {ImportedTableExtract} from '#lib/tables'
 import type {WorkbookParseOptions} from './read-officials.ts'

@@ -1,5 +1,5 @@
-// Reads the five cells of a position, which depend on one another. Civil servants must have all of them; others have
-// no type or level.
+// Parses an imported official's staff category and position number, title, type and level. The five cells are validated
+// together. A civil servant needs all of them, while other staff have no position type or level.
 
 import {type CellProblem, isBlankOrDash} from '#lib/tables'
 import {normaliseIdentifierNumber} from '#thai'
@@ -37,7 +37,10 @@ type CivilPosition = {
   typeFromLevel: boolean
 }
 
-/** Reads the position. An empty cell is refused only if the file itself says that the person is a civil servant. */
+/**
+ * Reads an official's position from a workbook row. An empty position cell is an error only if the workbook explicitly
+ * says that the person is a civil servant.
+ */
 export function readCivilPosition(row: FieldCells): CivilPosition {
   const {cell, take, has} = row
   const personnelType = take('personnelType', readPersonnelTypeCell(cell('personnelType')))

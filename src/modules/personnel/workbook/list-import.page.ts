@@ -9,7 +9,10 @@ export const listUploadField = tableUploadField('listed.file', maxListImportRows
 
 type UploadPageLayout = {title: string; above: Crumb[]; lead: string; action: string; back: string}
 
-/** The form to send a list, with a guide to its columns: `means` says how to fill in each one. */
+/**
+ * Builds the page for uploading a spreadsheet to import, with a guide to the expected columns. `means` returns the
+ * instructions for one column.
+ */
 export function buildListUploadPage<F extends string>(
   {above, ...place}: UploadPageLayout,
   {headings, required}: ListImportColumns<F>,

@@ -1,10 +1,13 @@
-// What lists of posts and annexes of orders have in common.
+// Code shared by two spreadsheet imports: lists of positions, and the lists of officials attached to personnel orders.
 import type {Message} from '#lib'
 import type {TableRow} from '#lib/tables'
 
 export const maxListImportRows = 20_000
 
-/** `column` is the heading of the cell. `todo` says what to do, if the problem itself does not. */
+/**
+ * An error in one cell of an imported row. `column` is the heading of the cell's column. `todo` tells the user how to
+ * fix the error, and is null if `problem` already does.
+ */
 export type RowProblem = {column: string; problem: Message; todo: Message | null}
 
 /** The columns of an example file: the headings by field, in order, and the fields whose heading is required. */

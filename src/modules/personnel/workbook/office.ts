@@ -14,8 +14,8 @@ export const listHrManagedUnitIds = ({grants}: Actor): string[] => [
 ]
 
 /**
- * Finds the office whose saved import choices apply to the user. The command line and the administrator maintain no
- * unit, so they use the province's.
+ * Import choices are saved per office, and this finds the office for the uploading user. The command line and the
+ * administrator manage no unit, so they use the choices saved for the province.
  */
 export async function findUploaderOffice(db: Reader, actor: Actor): Promise<ImportScope> {
   const [firstEditable] = listHrManagedUnitIds(actor).sort()

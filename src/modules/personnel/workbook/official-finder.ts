@@ -14,7 +14,7 @@ type SearchScope = {
    * register.
    */
   includes(officialId: string): boolean | Promise<boolean>
-  /** The message key for a person who is not found or not included. */
+  /** The error message key used when a row names someone who is not in the register, or whom `includes` rejects. */
   unknown: string
 }
 

@@ -1,4 +1,5 @@
-// The personnel workbook as offices keep it: what its columns are called, and what they hold.
+// Defines the columns for importing an office's personnel workbook: the accepted headings and the type of value in
+// each.
 import type {Column, ImportTableDefinition} from '#lib/tables'
 import {addYears, cleanText, type Day, readTitle} from '#thai'
 import {type PersonnelColumnField, personnelWorkbookColumns} from './columns.ts'

@@ -67,8 +67,8 @@ const levels = positionTypes.flatMap((type) =>
 )
 
 /**
- * The vocabulary of position levels. It passes valid text on unchanged to `readPositionLevel`, which checks the level
- * against the row's position type.
+ * The allowed values of an imported position level column. Any recognised level is passed through unchanged.
+ * `readPositionLevel` later checks that it fits the row's position type.
  */
 export const positionLevelVocabulary: ColumnAllowedValues = {
   name: 'level',
@@ -114,8 +114,8 @@ export function splitLevelFromPositionTitle(text: string, own = '') {
 }
 
 /**
- * Whether a staff category may have a level. Only civil servants do, but an unrecognised category may still turn out to
- * mean them.
+ * Whether staff of the category in a workbook cell can have a position level. Only civil servants have one. Also true
+ * for an empty or unrecognised category, since it may turn out to mean civil servant.
  */
 export const mayHaveLevel = (kind: string | undefined): boolean =>
   (readPersonnelType(kind ?? '') ?? 'ข้าราชการ') === 'ข้าราชการ'

@@ -1,4 +1,5 @@
-// Reads one value of an official from its clean text, in a table or a form: the value, or what is wrong and what to do.
+// Parsers for a single field of an official, from the cleaned text of a spreadsheet cell or form input. Each returns
+// either the value, or an error with an optional hint on how to fix it.
 import type {Message} from '#lib'
 import {isBlankOrDash} from '#lib/tables'
 

@@ -169,7 +169,10 @@ const isWhole = (
   problems: readonly CellProblem[],
 ): official is ParsedOfficial => problems.length === 0
 
-/** Reads the title and the names, each of which may depend on the others. */
+/**
+ * Parses a row's title, first name and surname. The title and first name are parsed together, because each cell can
+ * affect how the other is read.
+ */
 export function readNameCells({cell, take}: FieldCells) {
   const title = take('title', readTitleCell(cell('title'), cell('firstName')))
   const firstName = take('firstName', readFirstNameCell(cell('firstName'), title ?? null))

@@ -7,7 +7,7 @@ import type {CellParseResult} from './read-cell.ts'
 
 /** The source from which an official is read: the cells of a row, or the fields of a form. */
 export type FieldCells = {
-  /** Whether the source has such a field at all. */
+  /** Whether the spreadsheet or form has a column or input for this field, even an empty one. */
   has(field: PersonnelColumnField): boolean
   /** Returns the field's cleaned text, or '' if it is empty or missing. */
   cell(field: PersonnelColumnField): string

@@ -96,7 +96,8 @@ function officeKeys(unit: ImportUnit, province: string): string[] {
 }
 
 /**
- * Lists the lookup keys of a group: its name combined with its office's name, and with either Thai word for 'group'.
+ * Lists the names under which a workbook may refer to a work group within an office. The office's name may come before
+ * or after the group's. The group's name may also start with either กลุ่ม or กลุ่มงาน, which both mean 'group'.
  */
 function groupKeys({name}: ImportUnit, office: ImportUnit): string[] {
   const own = expandUnitName(name)

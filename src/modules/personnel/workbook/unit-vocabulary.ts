@@ -1,4 +1,4 @@
-// Vocabularies that resolve the names of offices and groups in workbook cells to unit ids.
+// Matches the office and group names in an imported workbook to unit IDs.
 import {type ColumnAllowedValues, findSimilarNames, type UnknownValueError} from '#lib/tables'
 import {isSubunitWithinOffice} from '../unit/unit.ts'
 import {buildWorkbookImportMessage} from './read-cell.ts'
@@ -28,8 +28,8 @@ const stripSubheading = (text: string) =>
     .replace(/ ?\(?(?:จำนวน|รวม)? ?[\d๐-๙,]+ ?(?:คน|ราย|อัตรา)?\)?$| ?\(ต่อ\)$/, '')
 
 /**
- * Builds the vocabularies of the two unit columns. `unit` accepts an office, or a group whose name is unique; `group`
- * accepts a group within the row's unit.
+ * Defines the values accepted in the personnel workbook's `unit` and `group` columns. `unit` accepts an office, or a
+ * work group whose name is unique. `group` accepts a work group within that row's unit.
  */
 export function buildUnitColumnAllowedValues(units: readonly ImportUnit[]): {
   unit: ColumnAllowedValues
@@ -104,7 +104,8 @@ export function buildUnitColumnAllowedValues(units: readonly ImportUnit[]): {
   }
 
   function officesIn(line: string): string[] {
-    // Ignore an office named as the table's author or recipient, because the table is not about that office.
+    // Ignore an office name that follows words such as โดย (by) or เรียน (to). That office wrote or receives the
+    // spreadsheet, and is not the office that the table describes.
     const text = stripSubheading(
       line.replace(/(?:โดย|เรียน|เสนอ(?:ต่อ)?|(?<!ขน)ส่ง(?:ให้|ถึง|ที่)?)[ :]*(?=สำนัก|สน[งจ]|ที่ทำการ|กลุ่ม).*/, ''),
     )

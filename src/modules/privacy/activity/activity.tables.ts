@@ -19,17 +19,17 @@ export const dataCopyExclusionReasons = [
 ] as const
 
 /**
- * The permission check that decides whether a row is included when a person requests a copy of their personal data. The
- * column `by` holds the ID of the record to check, and `subjects` lists that record's possible types. The checked
- * record may be the row itself. Both the person and any user who makes the copy for them must be allowed to read the
- * record. If `isHis` is set, the person's own permission is not checked.
+ * Names the record that a person must be allowed to read for a row to appear in their personal data export. The row's
+ * column `by` holds that record's ID, which may be the row's own, and `subjects` lists its possible types. A user who
+ * exports on the person's behalf needs that permission too. If `isHis` is set, the person's own permission is not
+ * checked.
  */
 export type PersonalDataCopyPermission = {subjects: string[]; by: string; isHis?: true}
 
 /**
- * Decides whether a table's rows are included when a person requests a copy of their personal data. The value is a
- * reason for excluding the rows, a permission check, or `himself`, which includes the rows only if the person downloads
- * the copy personally.
+ * Says whether a table is included when a person requests a copy of their personal data. An exclusion reason leaves the
+ * table out, and a permission check includes the rows that pass it. `himself` includes the rows only if the person
+ * downloads the copy personally.
  */
 export type PersonalDataCopyInclusionRule =
   | (typeof dataCopyExclusionReasons)[number]
@@ -137,7 +137,10 @@ const tablePrefixes = builtInActivityCodes
   .map((place, rank) => ({...place, rank}))
   .sort((one, other) => other.prefix.length - one.prefix.length)
 
-/** Finds the processing activity and copy rule of a table, or returns undefined if it belongs to no activity. */
+/**
+ * Finds the personal data processing activity to which a database table belongs, or undefined if there is none. The
+ * result also says how the table is treated when a person requests a copy of their data.
+ */
 export const findProcessingActivityForTable = (table: string) =>
   tablePrefixes.find(({prefix}) => table.startsWith(prefix))
 

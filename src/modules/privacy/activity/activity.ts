@@ -9,8 +9,8 @@ export const lawfulBases = ['public-task', 'legal-duty', 'contract', 'consent', 
 
 export type ProcessingActivityTable = PrivacyRecordColumns & {
   /**
-   * The code of a built-in activity, whose data subjects and data Mukda describes itself. Null for an activity outside
-   * Mukda.
+   * Identifies one of Mukda's own activities that process personal data. For these, Mukda supplies the description of
+   * whose data and which data are held. Null for processing that the office does outside Mukda.
    */
   code: string | null
   name: string

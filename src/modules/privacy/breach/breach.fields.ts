@@ -77,8 +77,8 @@ export const validateBreachDetails = (
 ]
 
 /**
- * Checks that the date on which a breach notice became complete lies between the first notice and the latest
- * supplement.
+ * A data breach notice can be sent first and supplemented later. Checks that `completedOn`, the date on which it became
+ * complete, lies between the first notice and the latest supplement.
  */
 export function validateNoticeCompletionDate(
   completedOn: Day | null | undefined,

@@ -86,7 +86,8 @@ export async function breachPage(deps: Deps, row: BreachTable, ability: Ability,
   const kinds = readJson(row.kinds)
     .map((kind) => t(`dataBreach.kinds.${kind}`))
     .join(', ')
-  // Suggest completing the missing details first, because a supplement without them would add nothing.
+  // If a supplementary breach notice is due but details are still missing, suggest the form for those details first.
+  // Without them, the supplement would say nothing new.
   const next: string[] = listPendingBreachNotices(row).map((it) =>
     it === 'supplement' && listUnwrittenNoticeParts(row).length > 0 ? 'facts' : it,
   )

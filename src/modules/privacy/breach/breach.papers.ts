@@ -49,7 +49,10 @@ const authorOf =
     return {record, href: `${breachPath(id)}/papers/${page}`, stage: stageOf(row)}
   }
 
-/** The reason with which a supplement is archived. */
+/**
+ * The reason ('further information') stored with an archived follow-up letter to a data breach notice. It distinguishes
+ * follow-up letters from the original notice.
+ */
 export const breachSupplementArchiveReason = 'แจ้งข้อมูลเพิ่มเติม'
 
 /** Reads the first notice's number and date from the archive, because a breach stores only its latest number. */

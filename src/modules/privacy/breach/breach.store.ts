@@ -8,8 +8,8 @@ declare module '#core' {
 }
 
 /**
- * The data breach entity. The data protection officer can read little of the audit trail, so roles with wider access
- * may see a breach and attach their own extract of the trail.
+ * The data breach entity. The data protection officer has only limited access to the audit trail. Roles with wider
+ * access may therefore also see a breach, so that they can attach the relevant audit events to it.
  */
 export const breaches = entity('dataBreach', {
   subject: breachSubject,
@@ -27,7 +27,8 @@ export const breaches = entity('dataBreach', {
       allow(['know', 'read', 'edit'], breachSubject, {unitId: {$in: provinces('privacy-officer', 'head-of-office')}})
       allow(['know', 'read'], breachSubject, {unitId: {$in: provinces('governor')}})
       allow('know', breachSubject, {unitId: {$in: provinces('hr-head')}})
-      // These roles need an audit trail extract to show who viewed the officials whose records they may read.
+      // These roles may read audit trail extracts, which they need in order to show who viewed an official's data. This
+      // covers only the officials whose records they may read.
       if (has('privacy-officer', 'head-of-office'))
         allow('read', 'Reading', {subject: {$in: [breachSubject, 'Unit', 'Official', 'OfficialEntry']}})
       if (has('administrator')) allow('know', breachSubject)

@@ -52,20 +52,27 @@ export const breachPath = (id: string): string => `${breachesPath}/${id}`
 
 export const addHoursToInstant = (instant: string, hours: number): string => addMs(instant, hours * hourMs)
 
-/** Lists the parts that a notice sent now would lack. The `nature` part also requires the number of people affected. */
+/**
+ * Lists the required parts of a data breach notification that are not filled in yet. The description of the breach
+ * (`nature`) also counts as missing until the number of people affected is entered.
+ */
 export const listUnwrittenNoticeParts = (row: BreachTable): string[] =>
   requiredBreachNoticeParts.filter((part) => row[part] === null || (part === 'nature' && row.persons === null))
 
 export const listMissingNoticeParts = (row: BreachTable): string[] =>
   row.partsMissing === null ? listUnwrittenNoticeParts(row) : readJson(row.partsMissing)
 
-/** Whether a letter of this date was sent by the notice's due date, or no later than the first notice. */
+/**
+ * Whether a letter about a data breach, sent on `day`, counts as on time. It does if it was sent by the notification
+ * deadline, or no later than the day of the first notification.
+ */
 export const isBreachLetterOnTime = ({dueAt, notifiedAt}: BreachTable, day: Day): boolean =>
   day <= bangkokDay(dueAt) || day <= bangkokDay(notifiedAt ?? dueAt)
 
 /**
- * Returns the date on which the notice became complete. Returns null while a part is missing, and undefined if an older
- * row does not prove that all parts were sent in time.
+ * Returns the date by which all parts of a data breach notice had been sent, or null while a part is missing. Older
+ * rows do not store this date. For them, the last sending date is returned if it was in time, and otherwise undefined
+ * (unknown).
  */
 export function noticeCompletedOn(row: BreachTable): Day | null | undefined {
   if (row.notifiedAt === null || listMissingNoticeParts(row).length > 0) return null

@@ -16,8 +16,8 @@ export type DataSubject = {officialId: string; accountIds: string[]; his: Abilit
 const toCamelCase = (name: string) => name.replace(/_(\w)/g, (_, letter: string) => letter.toUpperCase())
 
 /**
- * Lists the tables whose rows may appear in a copy of personal data. A table comes before the tables whose names start
- * with its name.
+ * Lists the tables whose rows may be included when an official requests a copy of their personal data. A table comes
+ * before any whose name extends its own, such as `official` before `officialEntry`.
  */
 export async function listPersonalDataExportTables(db: Reader) {
   return (await readSchemaLines(db)).flatMap((line) => {
@@ -95,7 +95,8 @@ async function loadCurrentRows(
     .where(gate ?? sql<boolean>`1 = 1`)
     .$if(it.columns.includes('id'), (all) => all.orderBy('id'))
     .execute()
-  // A corrected row may have held another person's data, and the official has not yet been notified of a pending row.
+  // Leave corrected and removed rows out of the person's copy, because they may hold someone else's data. Also leave
+  // out pending changes, because the official has not yet been notified of them.
   return rows.filter((row) => !row.supersededAt && !row.removed && !row.pending)
 }
 
@@ -108,7 +109,10 @@ const byId = (row: PersonalDataRow) => [String(row.id), row] as const
 const pickPeriod = ({roundId, fiscalYear}: PersonalDataRow = {}): PersonalDataRow =>
   roundId ? {roundId} : fiscalYear ? {fiscalYear} : {}
 
-/** Loads the person's own rows, and their child rows from tables that have no owner column. */
+/**
+ * Loads a person's data, grouped by database table. Tables with a column that identifies the person are read first.
+ * Rows in the other tables are then found through those parent rows.
+ */
 export async function loadPersonalDataRows(
   deps: Deps,
   person: DataSubject,

@@ -111,7 +111,10 @@ export async function loadReferencedRecordNames(
   return (_subject, id) => names.get(id) ?? null
 }
 
-/** The message key prefixes for the coded values of columns that the audit trail labels under a different name. */
+/**
+ * Maps a column to the message key prefix that turns its stored codes into readable text. Needed for columns that the
+ * audit trail knows by a different name.
+ */
 const valueMessagePrefixes: Record<string, string> = {
   'appraisal.state': 'appraisal.state',
   'appraisalItem.kind': 'appraisal.part',
@@ -180,8 +183,8 @@ function parseIfJsonArray(value: unknown): unknown {
 }
 
 /**
- * Formats the columns that only their own module can describe. Returns the names of these columns, and the label and
- * value pairs.
+ * Formats the columns of a personal data row that need module-specific knowledge, such as the document types that a
+ * mandate covers. Returns two lists: the names of the handled columns, and the `[label, value]` pairs to show for them.
  */
 async function valuesByModule(
   {db, modules}: Deps,

@@ -24,8 +24,8 @@ const byDay = (one: PersonalDataRow, other: PersonalDataRow) =>
   String(one.validFrom ?? '').localeCompare(String(other.validFrom ?? ''))
 
 /**
- * Loads the official's accounts and permissions for the copy. Roles are ignored, because the data that a role gives
- * access to belongs to the office, not to the official.
+ * Loads the accounts and permissions of an official who asked for a copy of their personal data. The permissions leave
+ * out the official's roles, because data seen through a role belongs to the office.
  */
 async function loadDataSubject(deps: Deps, {actor, ability}: Caller, officialId: string): Promise<DataSubject> {
   const his = await deps.abilityOf({...anonymousActor, kind: 'account', accountId: officialId, officialId})

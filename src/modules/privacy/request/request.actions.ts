@@ -42,8 +42,8 @@ export const dataRequestAnswerFields = {
 type Answer = Input<typeof dataRequestAnswerFields>
 
 /**
- * Validates the answer to a request. The answer text is optional only when an official is granted a copy that Mukda
- * generates.
+ * Validates the office's answer to a personal data request. An explanation is required, unless the office grants an
+ * official's request to see their data. Mukda generates that copy itself.
  */
 export const validateDataRequestAnswer = (
   {state, answer, answeredOn}: Partial<Answer>,
@@ -174,15 +174,19 @@ export async function recordCopyDownload(tx: Tx, id: string) {
 }
 
 /**
- * Whether the user may withdraw a request or its answer. An answer requires the permission to answer, a request by
- * letter requires the permission to correct its receipt, and an online request can be withdrawn only by its applicant.
+ * Whether the user may withdraw a personal data request, or its answer if it has one. Withdrawing an answer needs the
+ * permission to answer. Withdrawing a request that came by letter needs the permission to correct its receipt date. A
+ * request made online can be withdrawn only by the applicant.
  */
 export function canWithdrawDataRequest(ability: Ability, row: RequestTable): boolean {
   if (row.destroyedOn || row.state === 'withdrawn') return false
   return can(ability, row.answeredOn ? 'answer' : row.channel === 'letter' ? 'redate' : 'ask', requestSubject, row)
 }
 
-/** Withdraws the answer if there is one, otherwise the request. The record that a copy was downloaded is kept. */
+/**
+ * Withdraws the office's answer to a personal data request, or the request itself if it is unanswered. If a copy of the
+ * data was downloaded, the record of that download is kept.
+ */
 export const dataRequestWithdrawal = dataRequests.withdrawal({
   action: 'know',
   async apply(tx, row, {wrongScans, reason}: WrongScans) {

@@ -60,7 +60,10 @@ export const ownDataLinks = (officialId: string) => ({
  */
 const copyDays = 30
 
-/** Returns the last date on which the copy can be downloaded, or null if the request grants no copy. */
+/**
+ * Returns the last date on which a requester can download the copy of their personal data. Returns null if the request
+ * has not granted them a copy.
+ */
 export const getDataCopyDownloadDeadline = ({kind, state, officialId, answeredOn}: RequestTable): Day | null =>
   kind === 'see' && state === 'granted' && officialId && answeredOn ? addDays(answeredOn, copyDays) : null
 

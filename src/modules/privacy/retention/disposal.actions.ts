@@ -55,8 +55,8 @@ export async function findIdsUnderLegalHold(deps: Deps, db: Reader, kind: string
 type QueryContext = {db: Reader; ability: Ability; today: Day}
 
 /**
- * Lists the records whose retention period has expired. The period of their dependent records, counted from the same
- * date, must have expired too. `id` limits the search to one record.
+ * Lists the records whose retention period has expired. If other records would be destroyed along with one, their
+ * retention period must have expired too, counted from the same date. Pass `id` to check a single record.
  */
 async function listExpiredRecords(
   {db, ability, today}: QueryContext,

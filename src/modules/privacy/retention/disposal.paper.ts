@@ -110,7 +110,8 @@ export const disposalApprovalKind: ApprovalKind = {
   },
   async reopen(tx, id) {
     const list = await disposals.locked(tx, id, null)
-    // Only an approved list can be reopened, because the records of an unapproved list may be on another list by now.
+    // Only an approved list of records to destroy can be reopened. If the list was not approved, its records may have
+    // been put on another list since.
     if (list.state !== 'approved' || list.archives !== null) throw conflict('decision.problem.tookEffect')
     await disposals.change(tx, list, {state: 'proposed', approvedOn: null}, 'proposed')
   },

@@ -41,7 +41,7 @@ import {
   retentionPeriodSubject,
 } from './retention.ts'
 
-/** Registers the form that puts expired records on a new disposal list. */
+/** Builds the title of the form that puts expired records on a new disposal list. */
 const listingTitle = (kind: string, t: Translate) => t('disposal.new.title', {kind: t(`retention.kind.${kind}`)})
 
 const note = field.textarea(2000, {label: 'disposal.new.note', help: 'disposal.new.noteHelp', optional: true, rows: 3})

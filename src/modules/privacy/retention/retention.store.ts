@@ -37,8 +37,8 @@ declare module '#core' {
 const approvers = ['governor', 'deputy-governor', 'head-of-office'] as const
 
 /**
- * Record types whose disposal requires a role over the whole province. A role over one agency reads only that agency's
- * records, while disposal lists and holds cover all agencies.
+ * To dispose of records of these types, a user needs a role that covers the whole province. Disposal lists and legal
+ * holds span all agencies, so they would show a user of one agency the records of others.
  */
 const unitScopedKinds = ['appraisal', 'development-plan']
 

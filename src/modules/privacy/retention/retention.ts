@@ -80,9 +80,9 @@ export const minimumPeriodText = (t: Translate): string =>
   })
 
 /**
- * The record types with their default retention periods. `years` is null for permanent records. `lister` is the role
- * that creates the type's disposal lists. `direct` lists go straight to the governor, bypassing approvers who have been
- * audited.
+ * The record types with their default retention periods. `years` is null for permanent records, and `lister` is the
+ * role that draws up the lists of records to destroy. If `direct` is set, those lists go straight to the governor,
+ * because the usual approvers have themselves been audited.
  */
 export const retentionKinds = shipped.kinds as {kind: string; years: number | null; lister?: Role; direct?: true}[]
 
@@ -117,7 +117,8 @@ export const calculateRetentionEndDate = (endedOn: Day, years: number): Day => a
 
 /** Returns the cut-off date: the retention period has expired for records that ended on or before that date. */
 export function retentionCutoffDate(today: Day, years: number): Day {
-  // A period that ends on 28 February may have begun on 28 or 29 February.
+  // Check the date by adding the years back, because of leap years. A retention period that ends on 28 February may
+  // have begun on either 28 or 29 February.
   const day = addYears(today, -years)
   return calculateRetentionEndDate(day, years) < today ? day : addDays(day, -1)
 }

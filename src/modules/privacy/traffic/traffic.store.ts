@@ -23,7 +23,8 @@ export const trafficLogs = entity('trafficLog', {
     messages: 'traffic',
     abilities({allow, provinces, actor}) {
       if (hasRole(actor, 'administrator')) allow('take', trafficLogSubject)
-      // Export events need no further restriction, because only the supervising roles may read the log's record.
+      // This rule lets users see who exported the traffic log. It needs no condition, because they must also be able to
+      // read the log's record, which the next rule limits to the supervising roles.
       allow('read', 'Reading', {subject: trafficLogSubject})
       allow('read', trafficLogSubject, {unitId: {$in: provinces('privacy-officer', 'governor', 'head-of-office')}})
     },
@@ -86,8 +87,8 @@ export const deleteTrafficEntries = (db: Writer, ids: string[]) =>
   db.deleteFrom('trafficLine').where('id', 'in', ids).execute()
 
 /**
- * Returns the date since which the log has no gaps. This is later than `log.wholeFrom` if entries that the nightly job
- * retained have since disappeared.
+ * Returns the date since which the traffic log is complete, normally `log.wholeFrom`. If the oldest entries that the
+ * nightly job kept have gone missing, returns the date of the first remaining entry instead.
  */
 export async function findGaplessLogStartDate(
   db: Reader,

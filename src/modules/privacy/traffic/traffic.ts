@@ -24,8 +24,8 @@ export type TrafficEntry = {
 }
 
 /**
- * The state of the traffic log. The log has no gaps from `wholeFrom` on. `oldestOn` is the date of the first entry
- * since then, as of the last check.
+ * The state of the log of HTTP requests (traffic log). The log is complete from the date `wholeFrom`. `oldestOn` is the
+ * date of its oldest entry since then, as found when the log was last checked.
  */
 export type TrafficLogTable = {id: string; unitId: string; beganOn: Day; wholeFrom: Day; oldestOn: Day | null}
 
@@ -45,8 +45,8 @@ export const wallClockDate = (clock: Clock): Day => bangkokDay(clock.now())
 const unloggedAreas = ['integrity']
 
 /**
- * URL areas for which only the first path segment is logged, because the exact page could reveal that a petition became
- * a complaint case.
+ * The site sections whose requests are logged only by section, such as `/damrongtham`. Logging the exact page could
+ * reveal that a petition became a confidential complaint case.
  */
 const onlyByArea = ['damrongtham']
 

@@ -180,7 +180,8 @@ function describeDates(row: QualityAssessmentTable, frozen?: DocumentBody) {
   const isKnown =
     !isFromExternalAssessorReport(row) && startsOn < (completedOn ?? '') && !(onPaper === 1 && startsOn === dueOn)
   if (isKnown) return {label: periodLabel, value: `${formatShortDate(startsOn)} ถึง ${formatShortDate(completedOn)}`}
-  // Earlier versions also called a single date a period.
+  // Older Mukda versions labelled this row 'period' even if it showed a single date. If the stored report has that
+  // label, keep it.
   const hasPeriod = frozen?.blocks.some(
     (block) => block.kind === 'facts' && block.rows.some(({label}) => label === periodLabel),
   )

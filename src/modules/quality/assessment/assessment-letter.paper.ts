@@ -39,7 +39,10 @@ const defaultWording = `
   {ผลการประเมิน}
   จึงเรียนมาเพื่อโปรดทราบ`
 
-/** The letter that sends the results to the Department after the governor has seen them. */
+/**
+ * The letter that reports a quality assessment's results to the Comptroller General's Department, after the governor
+ * has seen them.
+ */
 export const assessmentLetter: DocumentTemplate = {
   name: assessmentLetterKind,
   view: 'quality/assessment/letter',

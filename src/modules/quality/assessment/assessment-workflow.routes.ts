@@ -195,7 +195,7 @@ function conclusionRoutes(router: Routes, deps: Deps): void {
     ...versionAndLead,
     page: (row, t) => (isSelfAssessment(row) || row.onPaper ? {} : {verb: t('assessment.conclusionForm.sign')}),
     view: 'quality/assessment/conclusion',
-    // The page first shows the total of the scores, or what still prevents the conclusion.
+    // Above the form, show the assessment's total score, or what must still be completed before it can be concluded.
     async model(row, {page, form}, ctx) {
       const t = translatorFor(ctx)
       const by = requireStandardsEdition(row.edition)

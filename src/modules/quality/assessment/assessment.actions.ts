@@ -122,8 +122,8 @@ export async function prepareExternalAssessment(
 }
 
 /**
- * Inserts an unscored row for each practice of the edition. `known` holds earlier rows by practice code, whose texts
- * are copied.
+ * Creates an empty score row for each practice (assessed requirement) in the assessment's edition of the standards. If
+ * `known` has an earlier row for the same practice code, its texts are copied, but not its score.
  */
 async function addPractices(
   tx: Tx,
@@ -262,8 +262,9 @@ export async function completeAssessment(
   const {completedOn, reportedOn} = dates
   const actions = await listAssessmentImprovements(tx.db, row.id)
   const isPlanComplete = listsAllRecommendations && actions.filter(isImprovementActive).every(isImprovementPlanned)
-  // If every improvement action is already planned, the improvement plan's date defaults to the last planning date, or
-  // else to the assessment's completion date. Concluding a reopened assessment does not change an existing plan date.
+  // Work out a default date for the improvement plan, used only if every action has been planned. A reopened assessment
+  // keeps its existing plan date. Otherwise use the date on which the last action was planned, falling back to the
+  // assessment's completion date.
   const plannedOn = actions.length > 0 ? (row.improvementPlanOn ?? findLastPlanDate(actions)) : null
   const improvementPlanOn = dates.improvementPlanOn ?? (isPlanComplete ? (plannedOn ?? completedOn) : null)
   // The governor acknowledged the report on paper, so any recalled or returned approval request in Mukda is obsolete.

@@ -33,9 +33,9 @@ const paperDateField = (name: string) =>
   field.date({label: `assessment.onPaperDay.${name}`, help: `assessment.onPaperDay.${name}Help`, optional: true})
 
 /**
- * The fields of the conclusion form. `completedOn` is the date on the assessors' report, or else today.
- * `improvementPlanOn` and `reportedOn` apply when the plan was made, or the governor saw the report, on paper.
- * `overall` is the code of a verdict, as API clients send it.
+ * The fields of the form that concludes a quality assessment. `completedOn` is the date on the assessors' report, and
+ * defaults to today. `improvementPlanOn` and `reportedOn` are for steps already done on paper: making the improvement
+ * plan and reporting to the governor. API clients can send the verdict as a code in `overall`.
  */
 export const conclusionFields = {
   overall: field.hidden(optionalText(60)),

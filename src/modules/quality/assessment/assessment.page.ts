@@ -69,7 +69,10 @@ export type AssessmentPageData = {
   scores: readonly PracticeScoreTable[]
   /** Whether the office has checked the scale's result levels against the assessors' official form. */
   isScaleChecked: boolean
-  /** The preparation steps. Null for users who may see only the assessment itself. */
+  /**
+   * The steps by which the audit unit prepares for the assessment. Null if the user may see the assessment but not its
+   * preparation.
+   */
   steps: readonly CycleStepTable[] | null
   /**
    * All assessments of the audit unit, because a preparation step may link to a different assessment. Empty if the page
@@ -77,7 +80,10 @@ export type AssessmentPageData = {
    */
   ofUnit: readonly QualityAssessmentTable[]
   actions: readonly ImprovementActionTable[] | null
-  /** The follow-ups to show inline. Null for users who can open each improvement action's own page. */
+  /**
+   * The progress updates on the improvement actions, to show on the assessment's page. Null if the user can read them
+   * on each action's own page instead.
+   */
   followUps: readonly ImprovementFollowUpTable[] | null
   /** The edition of the standards that applies to the unit today. */
   inUse: StandardsEdition
@@ -244,7 +250,10 @@ function buildNewEditionNotice({row, by, inUse: next}: AssessmentPageData, {abil
   }
 }
 
-/** The stated verdict, and the percentage that the scores amount to. */
+/**
+ * Builds the summary of a quality assessment's result. It shows the overall verdict that a person entered, and the
+ * percentage calculated from the scores.
+ */
 function buildResultSummary({row, by, scores, isScaleChecked}: AssessmentPageData, {t}: PageViewerContext) {
   const result = calculateAssessmentResult(scores, by.scale)
   const band = getManuallyEnteredVerdict(row, scores)

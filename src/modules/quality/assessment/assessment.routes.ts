@@ -148,7 +148,10 @@ function newAssessmentRoutes(router: Routes, deps: Deps): void {
     above: (_, t) => assessmentListCrumbs(t),
   })
   const thisYear = () => fiscalYearOf(deps.clock.today())
-  /** Returns the year that a compliance result's link passes in the query string, or else the current fiscal year. */
+  /**
+   * Returns the fiscal year in the `year` query parameter, which is set when the user follows a link from a compliance
+   * result. A missing or future year gives the current fiscal year.
+   */
   const linkedYear = (ctx: Ctx) =>
     Math.min(yearField.schema.safeParse(parseQueryParams(ctx).year).data ?? thisYear(), thisYear())
   form('newSelf', {

@@ -17,7 +17,8 @@ export const assessmentEventOptions = {subject: assessmentSubject, event: 'quali
 
 export const assessments = entity('qualityAssessment', {
   ...assessmentEventOptions,
-  // The history requires `inspect`, so that external assessors see only their own notes in the audit trail.
+  // Viewing an assessment's change history requires the `inspect` permission. This hides it from external assessors,
+  // who see only their own notes in the audit trail.
   historyReadBy: 'inspect',
   name: 'fiscalYear',
   page: {
@@ -37,8 +38,8 @@ export const assessments = entity('qualityAssessment', {
     routine: ['quality.assessment.scored', 'quality.assessment.step-changed'],
   },
   as: {sentLetter: 'letter'},
-  // The event type already implies `state`, `document` is the whole submitted report, and `conclusion` is only ever
-  // cleared.
+  // Columns left out of audit events. `state` follows from the event type, and `document` would copy the entire report.
+  // `conclusion` is never given a value, only cleared.
   unlogged: ['kind', 'onPaper', 'state', 'document', 'conclusion'],
 })
 

@@ -74,8 +74,8 @@ export const isAssessmentCompleted = ({completedOn}: Pick<QualityAssessmentTable
   completedOn !== null
 
 /**
- * Whether preparation steps can still be pending. They end when the assessment is completed, except for an assessment
- * on paper, whose certificate arrives later.
+ * Whether an assessment's preparation checklist can still have pending steps. Normally it cannot once the assessment is
+ * completed. An assessment made on paper is the exception, because its certificate arrives afterwards.
  */
 export const canHavePendingPreparationSteps = (row: Pick<QualityAssessmentTable, 'completedOn' | 'onPaper'>): boolean =>
   !isAssessmentCompleted(row) || row.onPaper === 1

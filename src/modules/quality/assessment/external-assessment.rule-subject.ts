@@ -68,7 +68,8 @@ export const externalAssessmentRuleSubject: RuleSubject = {
       for (const part of selections) {
         const assessor = own.find(({id}) => id === part.assessorId)
         if (!assessor) continue
-        // what happened after an assessment was completed does not change how its assessors are judged
+        // For a completed assessment, check the assessors' independence as of the completion date. Conflicts of
+        // interest that arose later do not count.
         const on = completed.get(part.assessmentId) ?? day
         const chosen = {
           part,

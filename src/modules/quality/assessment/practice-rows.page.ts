@@ -1,4 +1,4 @@
-// The practices of an assessment, grouped by standard, for the assessment's page.
+// Builds the rows of scored practices on a quality assessment's page, grouped as in the standards.
 
 import type {Translate} from '#core'
 import {sumCounts} from '#lib'
@@ -95,7 +95,8 @@ export function buildDraftResultsCallout({row, by, scores}: PracticeRowsPageData
   const message = row.state === 'answering' ? 'gap' : 'answer'
   const items = listEditionPractices(by).flatMap(({practice: {code}}) => {
     const score = scores.find(({practice}) => practice === code)
-    // Older Mukda versions allowed a draft to be sent with a low score but no description of the gap.
+    // If a low score has no text explaining the shortfall, show the score instead. Older Mukda versions allowed a draft
+    // assessment to be sent without that text.
     const low = score && message === 'gap' && isLowScore(score.score, by.scale)
     const text = score?.[message] ?? (low ? t('assessment.remark.low', {score: score.score ?? ''}) : null)
     if (!score || !text) return []

@@ -20,7 +20,7 @@ export type PracticePageData = {
   by: StandardsEdition
   of: StandardPractice
   score: PracticeScoreTable
-  /** The same practice in earlier assessments, latest first. */
+  /** The scores that this audit practice received in earlier quality assessments, latest first. */
   before: readonly {row: QualityAssessmentTable; score: PracticeScoreTable}[]
   earlier: readonly ImprovementActionTable[]
   /** The evidence in Mukda's records for the practice's standard, as of the scoring date and as of today. */
@@ -85,7 +85,7 @@ type ScoreTablePageData = {
   row: QualityAssessmentTable
   by: StandardsEdition
   scores: readonly PracticeScoreTable[]
-  /** Today's readiness for each standard, calculated from Mukda's records. */
+  /** How well the audit unit meets each standard today, as calculated from the records in Mukda. */
   shown: Readiness
   /** The scores of the assessment before this one. */
   before: readonly PracticeScoreTable[]
@@ -127,8 +127,8 @@ export function scoreTablePage(
           : [t('assessment.scoreTable.before', {score: shortScoreBadge(last, by.scale, lang, t).label})]),
       ].join(' · '),
       href: `${practicePath(row.id, practice.code)}/edit`,
-      // After a conflict, the error shows what the other user saved. `seen` is refreshed, so that submitting again
-      // deliberately overwrites that score.
+      // `seen` is a fingerprint of the stored score, used to detect concurrent edits. After a conflict, the form shows
+      // the other user's score and carries the new fingerprint. Submitting again then overwrites that score.
       seen: {name: rowField('seen', practice.code), value: stored ? scoreFingerprint(stored) : ''},
       score: form.fields[rowField('score', practice.code)],
       keepReason: form.fields[rowField('keepReason', practice.code)] ?? null,

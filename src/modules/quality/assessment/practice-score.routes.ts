@@ -255,8 +255,9 @@ async function showPractice(ctx: Ctx, deps: Deps): Promise<void> {
 }
 
 /**
- * Returns the path of the next incomplete practice (no score, or a low score without a gap) in the edition's order, or
- * else the assessment's path.
+ * Returns the URL of the next practice in the audit standards that the assessor has not finished. A practice is
+ * unfinished if it has no score, or a low score with no description of the shortcoming. If all are finished, returns
+ * the assessment's URL.
  */
 function nextIncompletePath(row: QualityAssessmentTable, scores: readonly PracticeScoreTable[], code: string): string {
   const codes = listEditionPractices(requireStandardsEdition(row.edition)).map(({practice}) => practice.code)

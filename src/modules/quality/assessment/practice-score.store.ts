@@ -25,8 +25,8 @@ export const scoresOfAssessments = async (db: Reader, ids: readonly string[]): P
         .execute()
 
 /**
- * Suggests the previous self-assessment's reasons for the practices that have no reason yet. The reasons are not
- * copied, so that an unconfirmed reason is never printed or counted.
+ * For each practice whose score has no justification yet, suggests the one given in the previous self-assessment.
+ * Suggestions are not saved, so one that the user has not confirmed is never printed or counted.
  */
 export async function suggestPreviousReasons(
   db: Reader,

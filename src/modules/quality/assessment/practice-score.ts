@@ -22,13 +22,20 @@ export const listAllowedScores = ({levels, notApplicable: mayLack}: ScoringScale
 /** The highest score of a scale. */
 export const highestScaleScore = ({levels}: ScoringScale): number => Math.max(...levels.map(({score}) => score))
 
-/** Whether a score is below half of the highest one. Such a score needs a gap and a remedy. */
+/**
+ * Whether a score is less than half of the scale's maximum. For such a score, the assessor must describe the
+ * shortcoming (`gap`) and how to fix it (`remedy`).
+ */
 export const isLowScore = (score: string | null, scale: ScoringScale): boolean =>
   score !== null && score !== notApplicableScore && Number(score) * 2 < highestScaleScore(scale)
 
 export type MissingPracticePart = 'score' | 'reason' | 'remedy'
 
-/** What a practice lacks before the assessment can be concluded. `reasons`: whether every score needs a reason. */
+/**
+ * Returns what must still be entered for one assessed practice, or null if it is complete. Every practice needs a
+ * score, and a low score also needs a gap description and a remedy. If `reasons` is true, every score needs a reason
+ * too.
+ */
 export function findMissingPracticePart(
   row: PracticeScoreTable,
   scale: ScoringScale,

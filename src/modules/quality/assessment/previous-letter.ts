@@ -1,4 +1,5 @@
-// The letter that sent a report to the Department before the report was amended.
+// For an amended quality assessment report, finds the letter with which its previous version was sent to the
+// Comptroller General's Department.
 import type {Reader} from '#core'
 import {
   findSignedOriginal,

@@ -9,7 +9,10 @@ import {calculateAssessmentResult} from './practice-score.ts'
 export const isQualityRatingScaleVerified = (db: Reader): Promise<boolean> =>
   isBuiltInTextVerified(db, 'audit.qualityLevelsChecked')
 
-/** Returns the caveat for an assessment whose result was calculated with levels that nobody has confirmed. */
+/**
+ * Returns a warning if a quality assessment's result was calculated with a rating scale that nobody has checked against
+ * its source. Otherwise returns undefined.
+ */
 export async function loadUnconfirmedScaleWarning(db: Reader, id: string, t: Translate): Promise<string | undefined> {
   const row = await assessmentById(db, id)
   if (!row) return undefined

@@ -8,8 +8,9 @@ declare module '#core' {
 export type RecordedByColumns = {recordedAt: string; recordedByName: string}
 
 /**
- * `preparing`: the assessors have not begun; `answering`: the audit unit has the draft; `finalising`: it has answered;
- * `proposed`: the report is on its way to the governor. A self-assessment goes from `scoring` straight to `concluded`.
+ * The status of a quality assessment. In `preparing`, the assessors have not started. In `answering`, the audit unit is
+ * responding to their draft, and in `finalising` it has responded. In `proposed`, the report has been submitted to the
+ * governor. A self-assessment goes from `scoring` straight to `concluded`.
  */
 export type AssessmentState =
   | 'preparing'
@@ -21,10 +22,11 @@ export type AssessmentState =
   | 'reported'
 
 /**
- * The yearly self-assessment (`kind` 'self') or an external one (`kind` as in
- * `rules/parameters/external-assessment-kinds.json`, `form` 'full' or 'validated-self-assessment'). `edition`: as in
- * `rules/standards`. `onPaper`: the audit unit enters what the assessors wrote. `conclusion`: the name of a band, which
- * only earlier versions stored. `document`: the report as JSON, from the day it is proposed.
+ * A quality assessment of the audit unit. `kind` is 'self' for the yearly self-assessment, or else a type from
+ * `rules/parameters/external-assessment-kinds.json`. Only external assessments have a `form`. `edition` names the
+ * standards used, from `rules/standards`. `onPaper` is 1 if the audit unit types in what the assessors wrote.
+ * `conclusion` is the name of a score band, and only earlier versions stored it. `document` holds the report as JSON
+ * once it is submitted for approval.
  */
 export type QualityAssessmentTable = RecordedByColumns & {
   id: string
@@ -42,7 +44,10 @@ export type QualityAssessmentTable = RecordedByColumns & {
   verdict: string | null
   /** The external assessor who signed the verdict in Mukda. */
   verdictByName: string | null
-  /** One assessor per line. This and the next three columns are filled only from a received report. */
+  /**
+   * The assessors' names, one per line. This column and the next three are set only if the assessment was entered from
+   * a report that the office received.
+   */
   assessorNames: string | null
   statedScore: string | null
   coversAllStandards: number | null

@@ -1,4 +1,5 @@
-// The verdict of an assessment is what a person stated. It is never calculated.
+// The overall verdict of a quality assessment, such as 'good'. A person enters the verdict; Mukda never calculates it
+// from the scores.
 import {requireStandardsEdition} from '../standard/standard.ts'
 import type {PracticeScoreTable, QualityAssessmentTable} from './tables.ts'
 
@@ -26,8 +27,8 @@ export const findVerdictThaiLabel = (editionId: string, name: string | null): st
   null
 
 /**
- * Returns the verdict that a person stated. The legacy `conclusion` column counts only if nothing was scored, because
- * otherwise its value was calculated.
+ * Returns the overall verdict that a person entered for a completed assessment. Older rows have it in the `conclusion`
+ * column. That column is ignored if any practice was scored, because it then holds a calculated value.
  */
 export function getManuallyEnteredVerdict(
   row: QualityAssessmentTable,

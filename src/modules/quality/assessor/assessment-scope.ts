@@ -4,10 +4,14 @@ import {type Ability, can, type ResolveScope} from '#core'
 import {mapAssessedUnitIds, readPreviousAssessments} from '../assessment/assessment.store.ts'
 import {mapSampledEngagementIds} from '../sample/engagement-sample.store.ts'
 
-/** Prefixes the ID of an engagement that the assessor may read, to distinguish it from the other IDs in the scope. */
+/**
+ * An external assessor's access scope is one list that mixes assessment, unit and engagement IDs. This prefix marks an
+ * ID as an engagement that the assessor may read.
+ */
 const tagSampledEngagement = (engagementId: string): string => `sampled ${engagementId}`
 /**
- * Prefixes the ID of the unit whose evidence the assessor may read, to distinguish it from the other IDs in the scope.
+ * Marks an ID as that of the audit unit whose evidence an assessor may read. The prefix is needed because the
+ * assessor's permission scope holds several kinds of ID in one list.
  */
 const tagAssessedUnit = (unitId: string): string => `assessed ${unitId}`
 

@@ -179,7 +179,7 @@ export function assessorRoutes(router: Routes, deps: Deps): void {
     ...withdrawalForm(deps, assessorWithdrawal),
     redirect: () => assessorsPath,
   })
-  // Asks whether an official of the same name is the assessor himself.
+  // When an official has the same name as the assessor, this form asks whether they are the same person.
   form('namesake', {
     path: `${assessorRoute}/namesakes/:official`,
     async load(ctx: Ctx) {

@@ -136,7 +136,8 @@ export function selectionRoutes(router: Routes, deps: Deps): void {
       if ((await registered(ctx, row.unitId)).length === 0) throw conflict('assessor.form.select.nobody', {remedy})
     },
     fields: assessorSelectionFields,
-    // Shows what prevents each assessor in the register from assessing, before one is chosen.
+    // Lists the registered assessors as options. Each option's help text gives any reasons why that person is
+    // ineligible, so that the user sees them before choosing.
     async widgets({unitId, kind, onPaper}, t, ctx) {
       const rows = await registered(ctx, unitId)
       const ties = await loadAssessorConflicts(db, unitId, rows, clock.today())
@@ -153,8 +154,8 @@ export function selectionRoutes(router: Routes, deps: Deps): void {
       return {assessorId: {options}, accountName: onPaper ? {help: 'assessor.help.accountOnPaper', optional: true} : {}}
     },
     values: () => ({role: 'member', fromDay: clock.today()}),
-    // An older API client omits `declaredOn` and so cannot state a new declaration. It may reuse the existing
-    // declaration.
+    // Older API clients do not send `declaredOn`, the date of the assessor's declaration. They have no way to enter a
+    // new declaration, so let them reuse the one on record.
     run: (tx, {id}, input, {ctx}) =>
       selectAssessor(tx, id, input, {mayReuseDeclaration: ctx.state.body.declaredOn === undefined}),
     flash: 'assessor.said.selected',

@@ -7,7 +7,8 @@ export const assessorSelections = withEvents('assessmentAssessor', {
   ...assessmentEventOptions,
   of: 'assessmentId',
   as: {role: 'teamRole', endedOn: 'day'},
-  // The events already contain the assessor's name and the reason, and the account has its own events.
+  // These columns are left out of audit events because they would be redundant. Each event already states the
+  // assessor's name and the reason, and changes to the assessor's account are logged separately.
   unlogged: ['assessorId', 'accountId', 'reason', 'endReason'],
 })
 

@@ -49,7 +49,10 @@ export type AssessmentAssessorTable = RecordedByColumns & {
   endReason: string | null
   /** The date of the assessor's declaration of independence for this assessment. */
   declaredOn: string | null
-  /** 1 if access was ended after the conclusion, so that the report still names the assessor. */
+  /**
+   * 1 if the assessor's access was ended only after the assessment was concluded. The report then still names this
+   * assessor.
+   */
   staysAuthor: number | null
   version: number
 }

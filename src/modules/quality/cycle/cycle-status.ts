@@ -10,12 +10,12 @@ import {calculateAssessmentCycle} from './cycle.ts'
 type Recommendation = Pick<ImprovementActionTable, 'id' | 'assessmentId' | 'sameAsId'>
 
 /**
- * Counts the open recommendations from external assessments. Another open recommendation is included too if an external
- * recommendation was marked as its duplicate.
+ * Counts the open recommendations that came from external assessments. If an external recommendation was marked as a
+ * duplicate of an internal one, the internal one is counted in its place.
  */
 function countExternal(open: readonly Recommendation[], linked: readonly Recommendation[], externalIds: Set<string>) {
-  // A recommendation that was marked as a duplicate only after the reporting date still counts as open in its own
-  // right.
+  // `linked` can include recommendations that were marked as duplicates only after the reporting date. They were still
+  // open on that date, so do not treat them as duplicates.
   const duplicates = linked.filter(({id}) => !open.some((each) => each.id === id))
   const isExternal = ({id, assessmentId}: Recommendation): boolean =>
     externalIds.has(assessmentId) || duplicates.some((each) => each.sameAsId === id && isExternal(each))

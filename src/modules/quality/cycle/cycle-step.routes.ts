@@ -44,8 +44,8 @@ export function cycleStepRoutes(router: Routes, deps: Deps): void {
       load,
       fields: cycleStepFields,
       async widgets(row) {
-        // This check is not in `load`, because a submission for a self-assessment must reach the action, which rejects
-        // it as a conflict.
+        // This form does not exist for a self-assessment. The check is not in `load`, which also runs on submission: a
+        // submitted form must reach the action and get a conflict error instead of not-found.
         if (isSelfAssessment(row)) throw notFound()
         const options = await loadAuditUnitStaffOptions(deps.db, row.unitId)
         const {ownerId, ownerName} = row.step ?? {}

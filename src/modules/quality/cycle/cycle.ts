@@ -5,8 +5,8 @@ import type {QualityAssessmentTable} from '../assessment/tables.ts'
 import type {CycleStepTable} from './tables.ts'
 
 /**
- * The period until the next external assessment. `from` is the date from which the years are counted. All fields are
- * null if that date or the number of years is unknown.
+ * When the audit unit's next external assessment is due. It is due a set number of years after `from`, the date of the
+ * last assessment or of the unit's establishment. All fields are null if that date or the number of years is unknown.
  */
 export type AssessmentCycle = {
   from: Day | null

@@ -25,8 +25,8 @@ type StepTaskValues = {
 const selfAssessmentValidMonths = 12
 
 /**
- * Finds the self-assessment that completes a preparation step. The earliest suitable one is used, because taking the
- * following year's self-assessment would make the step appear to have been completed late.
+ * One step in preparing for an external assessment is to do a self-assessment. Finds the earliest self-assessment that
+ * is recent enough to count. Picking the following year's instead would make the step look late.
  */
 const findSelfAssessmentForStep = (dueOn: Day, rows: StepTaskValues['rows']) =>
   rows.findLast(
@@ -35,7 +35,10 @@ const findSelfAssessmentForStep = (dueOn: Day, rows: StepTaskValues['rows']) =>
 
 const stateOrder = ['answering', 'finalising', 'concluded', 'proposed', 'reported']
 
-/** Whether a step is ticked, or the unit's assessments show that it was done. */
+/**
+ * Whether a step in preparing for an external assessment is done. Either a user marked it as done, or the progress of
+ * the audit unit's assessments implies it.
+ */
 export function isStepDone({assessmentId, name, dueOn, doneOn}: CycleStepTable, rows: StepTaskValues['rows']): boolean {
   if (doneOn !== null) return true
   const assessment = rows.find(({id}) => id === assessmentId)

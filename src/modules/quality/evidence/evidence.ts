@@ -1,4 +1,5 @@
-// Evidence that a person adds to a standard, because no record in the program can show it.
+// Manually added evidence that the audit unit meets an audit standard. It is needed where Mukda's own records cannot
+// show this.
 import type {Day} from '#thai'
 import {standardPath} from '../standard/standard.ts'
 import type {StandardEvidenceTable} from './tables.ts'

@@ -11,7 +11,8 @@ export const improvements = entity('improvementAction', {
   ...eventOptions,
   name: 'remedy',
   page: {label: 'improvement.one', messages: 'improvement', href: improvementPath, confidential: true},
-  // The follow-up event already records the date, and its type implies the new status.
+  // The status and dates are left out of the audit trail here. The event for each follow-up already records its date,
+  // and that event's type implies the new status.
   unlogged: ['ownerId', 'state', 'doneOn', 'closedOn', 'assessmentId', 'sameAsId'],
 })
 

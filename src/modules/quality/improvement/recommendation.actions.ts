@@ -1,4 +1,5 @@
-// Stores the recommendations of one locked assessment. Those of other assessments are never touched.
+// Saves the recommendations of one quality assessment, which the caller must have locked. It never changes another
+// assessment's recommendations.
 import {hasChangedFields, type Tx} from '#core'
 import {conflict, invalidField} from '#lib'
 import {filesOfRecord, removeFile} from '#services/files'
@@ -19,7 +20,10 @@ import type {ImprovementActionTable} from './tables.ts'
 
 type Wording = Pick<ImprovementActionTable, 'standard' | 'practice' | 'gap' | 'isListed'> & {recommendation: string}
 
-/** Adds or corrects a recommendation. A remedy that the unit has worded itself is preserved. */
+/**
+ * Adds or corrects an assessor's recommendation. The planned remedy is set to the same text, unless the audit unit has
+ * already written its own.
+ */
 async function saveRecommendation(
   tx: Tx,
   {id, unitId}: QualityAssessmentTable,

@@ -19,13 +19,13 @@ export type ImprovementActionTable = RecordedByColumns & {
   standard: string
   practice: string
   gap: string
-  /** The assessor's wording. */
+  /** The recommendation as the assessor wrote it. */
   recommendation: string | null
   /** What the unit will do. Initially a copy of the recommendation. */
   remedy: string
   /**
-   * 1 if the recommendation was entered in the list on the conclusion or received report form, rather than with a
-   * practice's score.
+   * 1 if the recommendation was typed into a form's list of recommendations, when concluding an assessment or recording
+   * an assessor's report. Other recommendations are entered while scoring an individual practice.
    */
   isListed: number | null
   sameAsId: string | null

@@ -146,7 +146,7 @@ function measurePage(measure: MonitoringMeasure, grounds: ConformanceCheckInput,
   }
 }
 
-/** How long each finding has been open, or took to be closed. */
+/** Creates a function that describes, in days, how long a finding has been open or how long it took to close. */
 const describeFindingAge =
   ({conduct: {day}}: ConformanceCheckInput, t: Translate) =>
   (row: ConformanceCheckResult['shows'][number]): string | null => {

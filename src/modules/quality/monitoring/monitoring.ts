@@ -17,7 +17,7 @@ export const monitoringMeasures = {
   fiveParts: conformanceCollectors.fiveParts,
   implemented: ({conduct: {ended, open}}) =>
     classifyConformance('finding', [...open, ...ended], ({endedOn, verified}) => endedOn !== null && verified),
-  // the plan of the quarter's fiscal year, as far as it had been carried out by the end of the quarter
+  // Measures how many items of that fiscal year's audit plan had been carried out by the end of the quarter.
   planCarriedOut: ({conduct: {planItems, carriedOut, day}}) => {
     const own = planItems.filter(({fiscalYear}) => fiscalYear === fiscalYearOf(day))
     return classifyConformance('planItem', own, ({lineageId}) => carriedOut.has(lineageId))

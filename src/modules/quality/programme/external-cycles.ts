@@ -1,4 +1,4 @@
-// The occurrences of the duty to have an external assessment every five years.
+// Calculates the five-year cycles in each of which the audit unit must have an external quality assessment.
 import type {Facts, Occurrence} from '#core/rules'
 import {buildNumberedOccurrenceLabel, listDutyIntervals} from '#modules/compliance'
 import {addDays, type Day} from '#thai'
@@ -8,8 +8,8 @@ type ExternalHistory = {
   /** The dates on which external assessments were completed, oldest first. */
   assessedOn: readonly Day[]
   /**
-   * The date on which the rule came into force. A cycle that would have ended earlier counts from the day before this
-   * date.
+   * The date on which the five-yearly assessment rule came into force. If a unit's five years would have ended before
+   * then, they are counted from the day before this date instead.
    */
   inForceFrom: Day
   recordsBeginOn: Day | null
@@ -18,8 +18,9 @@ type ExternalHistory = {
 }
 
 /**
- * Lists the five-year cycles. Each is keyed by its start date, so that entering an earlier assessment changes no key.
- * If two recorded assessments are too far apart, the cycle counts as late even if it ended before `recordsBeginOn`.
+ * Lists the five-year cycles in which an audit unit must be assessed externally. A cycle's key is its start date, so
+ * keys stay the same when an earlier assessment is entered. Too long a gap between two recorded assessments counts as a
+ * late cycle, even before `recordsBeginOn`.
  */
 export function listExternalAssessmentCycles(history: ExternalHistory): Occurrence[] {
   const {establishedOn, assessedOn, inForceFrom, recordsBeginOn, deadlineAfter} = history
@@ -32,7 +33,8 @@ export function listExternalAssessmentCycles(history: ExternalHistory): Occurren
   let startsOn = endsBefore(first, inForceFrom) ? addDays(inForceFrom, -1) : first
   for (const doneOn of acts) {
     if (recordsBeginOn === null || !endsBefore(startsOn, recordsBeginOn)) break
-    // Before the first recorded assessment there may have been others on paper.
+    // Do not list a cycle that ends at the first recorded assessment. Earlier assessments may exist only on paper, so
+    // the true start of that cycle is unknown.
     if (doneOn !== assessedOn[0]) beforeRecords.push({countsFrom: startsOn, doneOn})
     else if (doneOn >= recordsBeginOn) break
     startsOn = doneOn

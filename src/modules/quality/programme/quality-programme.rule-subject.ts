@@ -13,7 +13,10 @@ import {
   visibleProgrammeIds,
 } from './quality-programme.store.ts'
 
-/** The forms of external assessment that count: a full one, or a self-assessment validated by somebody independent. */
+/**
+ * The types of assessment that fulfil the duty to be assessed externally: a full external assessment, or a
+ * self-assessment validated by an independent person.
+ */
 const countedTypes = ['full', 'validated-self-assessment'] as const
 
 const qualityProgramme: Subject = {
@@ -63,8 +66,8 @@ const cycleRule = 'comptroller-general/external-assessment-every-five-years'
 type CompletedAssessment = Awaited<ReturnType<typeof listAssessmentsCompletedByDate>>[number]
 
 /**
- * What is on record of a unit: the last assessment of each kind, and the last day on which results went to the
- * governor.
+ * Builds the values that compliance rules check about an audit unit's quality programme. They include the dates of its
+ * latest internal and external assessments, and the date on which results were last reported to the governor.
  */
 function programmeFacts(openedOn: Day | null, done: readonly CompletedAssessment[]) {
   const external = done.findLast(({kind}) => kind !== selfAssessmentKind)
@@ -72,7 +75,8 @@ function programmeFacts(openedOn: Day | null, done: readonly CompletedAssessment
   return {
     lastExternalAssessmentOn: external?.completedOn ?? null,
     externalAssessmentType: external?.form ?? null,
-    // for a unit older than the register, nobody recorded the day it was established
+    // Omit the founding date if it is unknown. It was never recorded for audit units that existed before the unit
+    // register.
     ...(openedOn === null ? {} : {auditUnitEstablishedOn: openedOn}),
     lastInternalAssessmentOn: done.findLast(({kind}) => kind === selfAssessmentKind)?.completedOn ?? null,
     lastReportedToGovernorOn: reported.at(-1) ?? null,

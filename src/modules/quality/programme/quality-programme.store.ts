@@ -25,7 +25,10 @@ export const listAssessmentsCompletedByDate = async (db: Reader, unitIds: readon
         .orderBy('id')
         .execute()
 
-/** A subquery: the units whose programme the reader may see. A programme has the id of its unit. */
+/**
+ * Builds a subquery for the IDs of the quality assurance programmes that the user may read. Each audit unit has one
+ * programme, which shares the unit's ID.
+ */
 export const visibleProgrammeIds = (db: Reader, ability: Ability) =>
   db
     .selectFrom(

@@ -21,14 +21,17 @@ const links = {
 
 type Row = ConformanceCheckResult['shows'][number]
 
-/** Builds links to the records of a collector's result. `noteOf` returns a remark to show beside a record. */
+/**
+ * Builds links to the records found by an automatic check of conformance with an audit standard. `noteOf` returns a
+ * remark to show beside a record.
+ */
 export function buildConformanceRecordLinks(
   {kind}: ConformanceCheckResult,
   rows: readonly Row[],
   t: Translate,
   noteOf: (row: Row) => string | null = none,
 ) {
-  // The cast is safe, because a collector's result holds records of only one type.
+  // The cast is safe, because all rows of one conformance check have the record type that `kind` names.
   const linkTo = links[kind] as (row: Row, t: Translate) => {label: string; href: string}
   return {
     items: rows.slice(0, maxShown).map((row) => ({...linkTo(row, t), note: noteOf(row)})),

@@ -21,8 +21,9 @@ export type ConformanceCheckInput = {
 }
 
 /**
- * A collector's result: the records that conform (`shows`) and those that do not (`against`). Both lists are empty when
- * there is nothing to judge yet. `missing` means that a required record does not exist.
+ * The result of one automatic check against an audit standard. `shows` lists the records that meet it, and `against`
+ * those that do not. Both are empty if there is nothing to check yet. `missing` means that a required record does not
+ * exist.
  */
 export type ConformanceCheckResult<K extends keyof ConformanceRecords = keyof ConformanceRecords> = {
   kind: K
@@ -51,7 +52,10 @@ export function classifyConformance<K extends keyof ConformanceRecords, R extend
   return {kind, shows, against, missing: false} as ConformanceCheckResult
 }
 
-/** Like `classifyConformance`, for records that must exist: the result is `missing` when there are none. */
+/**
+ * Sorts records into evidence for and against conformance, according to `holds`. Use it for records that are required
+ * to exist: an empty list sets `missing` in the result.
+ */
 export const classifyRequiredRecordsConformance = <K extends keyof ConformanceRecords, R extends ConformanceRecords[K]>(
   kind: K,
   rows: readonly R[],

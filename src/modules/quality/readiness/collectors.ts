@@ -1,5 +1,5 @@
-// Maps each standard to the collectors that check conformance from the records. For a standard without a collector, a
-// person has to add evidence.
+// Maps each audit standard to its collectors: functions that check Mukda's records for evidence that the standard is
+// met. If a standard has no collector, a person must add the evidence.
 
 import type {AuditUnitWorkSummary} from '#modules/audit'
 import {addMonths, addYears, type Day} from '#thai'
@@ -100,7 +100,10 @@ const assessmentCollectors = {
     ),
 } as const satisfies Record<string, ConformanceCheck>
 
-/** All conformance collectors by name. Their labels are the messages `readiness.collector.<name>`. */
+/**
+ * All automatic checks of conformance with the audit standards, by name. Each check's label is the message
+ * `readiness.collector.<name>`.
+ */
 export const conformanceCollectors = {
   ...auditUnitConformanceChecks,
   ...auditPlanConformanceChecks,

@@ -1,4 +1,5 @@
-// Collectors that check findings and their follow-up for conformance to the standards.
+// Automatic checks (collectors) of whether audit findings and their follow-up meet the audit standards. For example,
+// one checks that each finding states its effect.
 import type {AuditUnitWorkSummary} from '#modules/audit'
 import {
   type ConformanceCheck,

@@ -16,7 +16,7 @@ export type ReadinessParams = {
   problem: Message | null
   years: number
   edition: StandardsEdition
-  /** The edition by which the unit is assessed on that day. */
+  /** The edition of the internal audit standards that applies to the unit on `day`. */
   inUse: StandardsEdition
 }
 

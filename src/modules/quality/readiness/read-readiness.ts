@@ -16,7 +16,10 @@ import {calculateReadiness, type Readiness} from './readiness.ts'
  */
 export type ReadinessPeriod = {from: Day; to: Day}
 
-/** Loads the collectors' input for each period, in the order of `spans`. At least one period is required. */
+/**
+ * Loads the records and rule limits needed to check the audit unit's conformance with the standards. Returns one set
+ * for each period in `spans`, in the same order. `spans` must not be empty.
+ */
 export async function loadConformanceCheckInputs(
   deps: Deps,
   unitId: string,

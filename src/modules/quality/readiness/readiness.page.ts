@@ -104,7 +104,10 @@ const hiddenFields = ({years, edition}: ReadinessParams) => [
   {name: 'edition', value: edition.edition},
 ]
 
-/** A percentage with its bar, and the change since `earlier`. */
+/**
+ * Builds the view model of a readiness percentage: its text, the width of its bar, and its rise or fall from the
+ * percentage `earlier`.
+ */
 function buildPercentBar(percent: number | null, earlier: number | null, t: Translate) {
   const points = Math.floor(percent ?? 0) - Math.floor(earlier ?? 0)
   const direction = percent === null || earlier === null || points === 0 ? 'same' : points > 0 ? 'up' : 'down'

@@ -40,7 +40,7 @@ const quartersShown = 8
 async function showReadiness(ctx: Ctx, deps: Deps): Promise<void> {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'read', evidenceSubject)) {
-    // an external assessor is led to his assessment instead
+    // External assessors may read assessments but not this page, so redirect them to the list of assessments.
     if (!canSome(ability, 'read', 'QualityAssessment')) throw notFound()
     ctx.status = 303
     return ctx.redirect(assessmentsPath)
@@ -86,7 +86,8 @@ async function showStandard(ctx: Ctx, deps: Deps): Promise<void> {
     deps.clock.today(),
     await readEditionChoices(deps.db, unit.id),
   )
-  // the code is looked up in the chosen edition first, then in all others
+  // Find the edition of the audit standards that contains the standard named in the URL. The edition that the user
+  // chose is tried first.
   const edition = [params.edition, ...listStandardsEditions()].find(({standards}) =>
     standards.some(({code}) => code === ctx.params.code),
   )

@@ -1,4 +1,5 @@
-// How ready the audit unit is to be assessed, for each standard of any edition, by what its records show on a day.
+// Calculates how ready the audit unit is for a quality assessment, from its records on a given date. Each audit
+// standard gets its own result. Works with any edition of the standards.
 
 import {sumCounts} from '#lib'
 import {isEvidenceValidOn} from '../evidence/evidence.ts'
@@ -15,8 +16,9 @@ import {
 export type ScoredConformanceCheck = {collector: CollectorName; sight: ConformanceCheckResult; percent: number | null}
 
 /**
- * The readiness for one standard. `percent` is the share of conforming records, averaged over the collectors; it is
- * null when there is nothing to judge yet. `asks` means that the standard needs manually added evidence and has none.
+ * How well the audit unit's records meet one audit standard. Each automatic check gives a percentage of conforming
+ * records, and `percent` is their average, or null if there is nothing to judge yet. `asks` is true if the standard
+ * needs manually added evidence and has none.
  */
 export type StandardReadiness = {
   code: string

@@ -1,4 +1,5 @@
-// What the records show about a standard, and the evidence that people added, for display beside its score.
+// Builds the evidence panel shown beside an audit standard's score. It combines automatic checks of Mukda's records
+// with evidence that users added.
 
 import {canSome} from '#core'
 import type {FileView} from '#services/files'
@@ -17,7 +18,10 @@ export type EvidencePanelData = {past: ReadonlyMap<Day, Readiness>; files: Reado
 
 const latestReadiness = (past: ReadonlyMap<Day, Readiness>): Readiness => [...past.values()].at(-1) ?? new Map()
 
-/** The evidence that people added to a standard, as of the latest of these days. */
+/**
+ * Lists the evidence that users added for an audit standard. `past` holds readiness snapshots by date, and only the
+ * latest is used.
+ */
 export const listAddedEvidence = (standard: Standard, past: ReadonlyMap<Day, Readiness>): StandardEvidenceTable[] =>
   listEquivalentStandardsReadiness(latestReadiness(past), standard).flatMap(({added}) => added)
 

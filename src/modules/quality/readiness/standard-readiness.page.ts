@@ -107,7 +107,7 @@ function buildCollectorSection({collector, sight, percent}: ScoredConformanceChe
   }
 }
 
-/** Where to create a record that is missing. */
+/** For each record type, the page to link to when the audit unit lacks a record that a standard requires. */
 const creationPaths: Record<keyof ConformanceRecords, string> = {
   engagement: '/audit/engagements',
   finding: '/audit/findings',

@@ -9,7 +9,10 @@ import {
   classifyRequiredRecordsConformance,
 } from './collector.ts'
 
-/** Whether something happened within this many months before the day; null when no rule gives the number. */
+/**
+ * Whether the date `on` lies within the `months` months up to `day`. Returns null if `months` is null, which means that
+ * no rule sets a time limit.
+ */
 const isWithinMonths = (on: Day | null | undefined, months: number | null, day: Day): boolean | null =>
   months === null ? null : on != null && on <= day && day <= addMonths(on, months)
 
@@ -39,7 +42,8 @@ export const auditUnitConformanceChecks = {
     return classifyRequiredRecordsConformance('charter', charterInForce(grounds), ({id, approvedOn}) => {
       const reviews = conduct.charterReviews.filter(({charterId}) => charterId === id)
       const looked = latestDateUntil([approvedOn, ...reviews.map(({reviewedOn}) => reviewedOn)], conduct.day)
-      // a review counts for its whole fiscal year
+      // A charter review covers its whole fiscal year. Once that year is over, the review's age is measured from the
+      // year's last day.
       const yearEnd = looked && fiscalYearEnd(fiscalYearOf(looked))
       return isWithinMonths(yearEnd && yearEnd < conduct.day ? yearEnd : looked, numbers.charterMonths, conduct.day)
     })
@@ -77,7 +81,10 @@ export const auditUnitConformanceChecks = {
   },
 } as const satisfies Record<string, ConformanceCheck>
 
-/** The plans of the fiscal years in the period. */
+/**
+ * Lists the annual audit plans whose fiscal year overlaps the assessed period, and that were approved by the end of
+ * that period.
+ */
 function listApprovedPlans({conduct: {plans, from, day}}: ConformanceCheckInput) {
   const first = fiscalYearOf(from)
   const last = fiscalYearOf(day)

@@ -50,9 +50,10 @@ async function lockForSampling(tx: Tx, id: string): Promise<QualityAssessmentTab
 }
 
 /**
- * Draws the engagements that assessors look into. When they are drawn again, the earlier sample stays in the history
- * with its seed and the reason. @throws Refusal conflict; invalid when no engagement was completed in these days, or
- * the reason to draw again is missing
+ * Draws a random sample of completed engagements for the quality assessors to examine. Drawing again requires a reason,
+ * and the earlier sample and its seed stay in the history.
+ * @throws Refusal conflict; invalid if no engagement was completed in the chosen period, or the reason for drawing
+ * again is missing
  */
 export async function drawAssessmentSample(tx: Tx, id: string, input: SampleParams): Promise<void> {
   const assessment = await lockForSampling(tx, id)

@@ -163,7 +163,8 @@ export function sampleRoutes(router: Routes, deps: Deps): void {
     requireOpen: assertAssessmentNotCompleted,
     fields: engagementSampleFields,
     widgets: ({before}) => (before ? {} : {reason: null}),
-    // Proposes the last three full fiscal years, or what was asked for when the sample was drawn before.
+    // Prefill the form with the previous draw's settings. For the first draw, the period defaults to the last three
+    // full fiscal years.
     values({before}) {
       const year = fiscalYearOf(clock.today()) - 1
       const {fromDay = fiscalYearStart(year - 2), toDay = fiscalYearEnd(year), strata = 'kind', size = 5} = before ?? {}

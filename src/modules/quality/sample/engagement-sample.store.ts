@@ -17,7 +17,7 @@ export const sampledEngagements = withEvents('sampledEngagement', {
   unlogged: ['stratum', 'dropped', 'reason'],
 })
 
-/** The ids of the engagements that assessors look into, by assessment. */
+/** Maps each quality assessment's ID to the IDs of the audit engagements sampled for review. */
 export async function mapSampledEngagementIds(
   db: Reader,
   assessmentIds: readonly string[],

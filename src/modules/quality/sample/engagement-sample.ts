@@ -16,7 +16,10 @@ const memberSchema = z.object({id: z.string(), stratum: z.string()})
 export type PopulationMember = z.infer<typeof memberSchema>
 export const readSamplePopulation = createImmutableJsonReader('sample population', z.array(memberSchema))
 
-/** The population as it is stored, ordered by id. */
+/**
+ * Builds the list of completed engagements from which a sample is drawn, sorted by ID. Each is assigned to a sampling
+ * group (stratum) by its type or its fiscal year.
+ */
 export const buildEngagementPopulation = (
   completed: readonly CompletedEngagement[],
   strata: StratificationKind,

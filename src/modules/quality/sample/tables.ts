@@ -10,7 +10,8 @@ declare module '#core' {
 }
 
 /**
- * How the engagements of an assessment were drawn. With these values anybody can draw the same ones (docs/reference/sampling.md).
+ * The inputs used to draw the random sample of engagements for a quality assessment. Anyone can reproduce the sample
+ * from them (docs/reference/sampling.md).
  */
 export type EngagementSampleTable = RecordedByColumns & {
   id: string

@@ -1,4 +1,5 @@
-// Score bands only suggest a verdict to the person who concludes an assessment.
+// Score bands map a percentage to a rating, such as 'good' from 80. The rating is only a suggestion: the person who
+// concludes the assessment decides the verdict.
 import {arabicDigits} from '#thai'
 
 type Band = {from: number; th: string; en: string}

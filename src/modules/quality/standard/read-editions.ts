@@ -111,7 +111,10 @@ function readFile(path: string, text: string, report: ReportCatalogueProblem): E
   return {file: parsed.data, report}
 }
 
-/** Checks that codes are unique, and that every group and part that is named exists. */
+/**
+ * Validates the codes in a file of audit standards. Codes must be unique, each standard must refer to an existing
+ * group, and each group to an existing part.
+ */
 function checkCodes({file, report}: EditionContext): void {
   checkUniqueCodes(file.parts, 'parts', report)
   checkUniqueCodes(file.groups, 'groups', report)
@@ -146,7 +149,10 @@ function checkCrosswalk({file, report}: EditionContext, all: readonly EditionCon
         checkCodeExists(code, codes, `standards[${at}].crosswalk[${place}]`, report)
 }
 
-/** Checks that the office is assessed by only one edition on any day. */
+/**
+ * Validates the date range of an edition of the audit standards. Editions used for assessments must not overlap, so
+ * that only one applies on any day.
+ */
 function checkPeriod({file, report}: EditionContext, all: readonly EditionContext[]): void {
   if (file.to !== null && file.to < file.from) report('to', 'endsBeforeStart', {from: file.from, to: file.to})
   const earlier = all
@@ -175,10 +181,10 @@ function checkCodeExists(
 }
 
 /**
- * Builds an edition from its file. The crosswalk (the mapping between two editions' standards) is filled in for both
- * directions, although only one file contains it. A standard without practices becomes its own single practice.
- * `groups` are principles, or standards numbered in the same hundred; `parts` are domains or series. A code is unique
- * only within its edition.
+ * Builds an edition of the audit standards from its data file. The crosswalk, which maps standards between two
+ * editions, is stored in only one of their files, so the reverse mapping is derived here. A standard that lists no
+ * practices gets one practice with its own code and title. Depending on the edition, `groups` are principles or blocks
+ * of a hundred standard numbers, and `parts` are domains or series. A code is unique only within its edition.
  */
 function buildEdition({crosswalkTo, standards, ...file}: EditionFile, all: readonly EditionContext[]) {
   const pointing = all.map((each) => each.file).find((each) => each.crosswalkTo === file.edition)

@@ -74,7 +74,8 @@ function standardsPage(
             .map((standard) => ({
               code: standard.code,
               name: standard[lang],
-              // an external assessor finds the evidence beside each score instead
+              // Link to the standard's evidence page only if the user may read it. External assessors may not, and see
+              // the evidence next to each score instead.
               href: canSome(ability, 'read', 'StandardEvidence')
                 ? `${standardPath(standard.code)}?edition=${edition.edition}`
                 : null,
@@ -82,7 +83,8 @@ function standardsPage(
                 .filter(({code}) => code !== standard.code)
                 .map((practice) => ({
                   text: practice[lang],
-                  // A practice's certainty is shown only if it differs from the edition's certainty.
+                  // The edition of the standards has an overall certainty rating. Show a rating beside an individual
+                  // practice only if it differs from the overall one.
                   certainty:
                     practice.certainty === citation.certainty ? null : t(`rules.certainty.${practice.certainty}`),
                 })),

@@ -21,7 +21,8 @@ const folder = fileURLToPath(new URL('../../../../rules/standards/', import.meta
 let cachedEditions: readonly StandardsEdition[] | undefined
 
 /**
- * All editions, by the day from which they are in force. @throws CatalogueError naming every wrong file and property
+ * Lists all editions of the internal audit standards, in the order in which they came into force.
+ * @throws CatalogueError naming every invalid file and property
  */
 export function listStandardsEditions(): readonly StandardsEdition[] {
   cachedEditions ??= loadStandardsEditions(folder).sort((left, right) => (left.from < right.from ? -1 : 1))
@@ -32,7 +33,10 @@ export function listStandardsEditions(): readonly StandardsEdition[] {
 export const findStandardsEdition = (id: string): StandardsEdition | undefined =>
   listStandardsEditions().find(({edition}) => edition === id)
 
-/** The edition that a record refers to. @throws Error when its file no longer exists */
+/**
+ * Returns the edition of the audit standards with this ID.
+ * @throws Error if its file is missing from `rules/standards`
+ */
 export function requireStandardsEdition(id: string): StandardsEdition {
   const found = findStandardsEdition(id)
   if (!found) throw new Error(`no edition of standards ${id}: its file belongs in rules/standards`)
@@ -40,8 +44,9 @@ export function requireStandardsEdition(id: string): StandardsEdition {
 }
 
 /**
- * Finds the edition by which a unit is assessed on a date: the edition with the latest start date until then, as set in
- * its file or chosen by the unit. The first edition also applies to all earlier dates.
+ * Finds the edition of the audit standards by which a unit is assessed on `day`. This is the edition that most recently
+ * took effect, on the date in its definition file or a date that the unit chose. If none has taken effect yet, returns
+ * the first edition.
  */
 export function findStandardsInForce(
   day: Day,

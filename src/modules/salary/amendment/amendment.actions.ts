@@ -101,7 +101,10 @@ async function addLineVersion(tx: Tx, {was, line, increase}: ResultToAmend, orde
   await salaryLines.add(tx, null, row, 'added', diffEligibilityAnswers(parseLineAnswers(was), parseLineAnswers(line)))
 }
 
-/** Drafts the amending orders for one pool's results: one for each original order that is amended. */
+/**
+ * Drafts the orders that amend the salary increases in one budget pool. Each original order that is affected gets its
+ * own amending order.
+ */
 async function draftForPool(tx: Tx, {results: all, pool, budget, used}: AmendedPool, funding: string | null) {
   const [{round}] = all as [ResultToAmend]
   const until = arrearsCutoffDate(tx.today)
@@ -134,8 +137,9 @@ async function draftForPool(tx: Tx, {results: all, pool, budget, used}: AmendedP
 }
 
 /**
- * Drafts amending orders for the results that are ready.
- * @returns the ids of the drafts, those of the earliest round first
+ * Drafts the orders that amend officials' salary increases. Items of `found` that are not ready to be amended are
+ * skipped.
+ * @returns the IDs of the draft orders, earliest salary round first
  */
 async function draftAmendments(
   tx: Tx,
@@ -165,8 +169,8 @@ async function draftAmendments(
 }
 
 /**
- * Drafts amendments for these officials from their current records. HR has no discretion here, so the actor's own
- * result may be included.
+ * Drafts orders that amend these officials' salary increases to match their current records. The HR user may be one of
+ * the officials, because the amounts are calculated and leave nothing to choose.
  * @returns the id of the first draft
  */
 export async function amendSalaryResults(
@@ -183,7 +187,8 @@ export async function amendSalaryResults(
 type Amendment = AmendmentGrounds & {answers: HrEnteredEligibilityFacts; ownPercent: number | null}
 
 /**
- * Drafts the amendment of one result with new answers or a new percentage, for example after a grievance.
+ * Drafts an amendment of one official's salary increase, for example after a grievance. It uses new eligibility answers
+ * or a new percentage.
  * @returns the id of the first draft
  */
 export async function amendSalaryLine(tx: Tx, deps: Deps, shown: SalaryLineTable, input: Amendment) {
@@ -233,7 +238,8 @@ export async function redraftAmendments(tx: Tx, deps: Deps, drafts: readonly Ord
   return {orderIds, href: orderIds.length === 0 ? amendmentsPath : null}
 }
 
-// Ordered results are recalculated after a change in the records and every night. Results that differ are flagged.
+// Salary increases that are already in an order are recalculated every night, and whenever relevant records change. An
+// increase is flagged if the new result differs from the order.
 
 /**
  * The maximum number of events for which only the affected officials are rechecked. Above this, one pass over everyone

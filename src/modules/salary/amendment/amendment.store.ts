@@ -88,8 +88,9 @@ export const salarySourceSubjects = [
 ]
 
 /**
- * The event types that can change a result, for record types where only some events can. Applying an order is omitted,
- * because the resulting changes to personnel files have their own events.
+ * For these record types, only events that match the pattern can affect an official's salary increase. For other types,
+ * any event can. The event for applying an order is left out, because the changes that it makes to personnel files
+ * raise their own events.
  */
 const relevantTypes: Record<string, RegExp> = {
   Order: /\.(discarded|rejected|cancelled)$/,

@@ -1,5 +1,5 @@
-// Finds the ordered salary results that no longer match the records. Each round is recalculated from the corrected
-// result of the previous round.
+// Finds salary increases that need amending, because the official's records changed after the order was issued. A
+// corrected increase changes the salary that the next round starts from, so rounds are recalculated in sequence.
 import type {Deps, Reader} from '#core'
 import type {OrderTable} from '#modules/personnel'
 import {linesOfRound, listSalaryLinesOfOfficials} from '../line/line.store.ts'
@@ -18,8 +18,9 @@ export type RevisedSalaryDecision = Pick<
 >
 
 /**
- * A recalculated result that may need an amendment. `waitsFor` is a pending order for the same official and round,
- * which is neither applied nor abandoned.
+ * An official's recalculated salary increase, which may differ from the one ordered and so need an amending order.
+ * `waitsFor` is another order for the same official and round that is still pending. It must be applied or abandoned
+ * first.
  */
 export type ResultToAmend = RecalculatedResult & {
   round: SalaryRoundTable
@@ -78,7 +79,10 @@ async function findChangedInRound(
     .filter((each) => each.line.recorded !== each.was.recorded || needsAmending(each))
 }
 
-/** Lists the results whose records have changed or that must be amended, earliest round first. `officialIds`: null for everybody. */
+/**
+ * Lists the salary increase results that must be amended, or whose underlying records have changed. Results of the
+ * earliest salary round come first. Set `query.officialIds` to null to check every official.
+ */
 export async function listChangedSalaryResults(deps: Deps, db: Reader, query: Query): Promise<ResultToAmend[]> {
   const planned = await loadSalariesBeingAmended(db)
   const found: ResultToAmend[] = []

@@ -12,7 +12,7 @@ import type {SalaryPoolTable} from '../tables.ts'
 const isDraftAmendment = (order: OrderTable) =>
   order.state === 'draft' && Boolean(parseSalaryIncreaseTerms(order)?.arrearsUntil)
 
-/** Returns the results of a pool as they will be once its draft amendments are issued. */
+/** Returns the salary increases of a budget pool as they will be once its draft amendment orders are issued. */
 async function figuresAfterDrafts(db: Reader, {id, roundId}: SalaryPoolTable) {
   const drafts = (await ordersOfRound(db, roundId)).filter(isDraftAmendment)
   const editions = await listSalaryLinesInOrders(db, ['', ...pluckIds(drafts)])
@@ -22,7 +22,10 @@ async function figuresAfterDrafts(db: Reader, {id, roundId}: SalaryPoolTable) {
   )
 }
 
-/** Updates the budget that draft amendments print, after another order of their round was drafted or ended. */
+/**
+ * Creates the event listener that keeps the budget figures in draft salary amendments up to date. It recalculates them
+ * when an order of the same round is drafted, discarded, rejected, issued or cancelled.
+ */
 export const syncAmendmentBudgets = (deps: Deps) => async (tx: Tx, events: readonly RecordedEvent[]) => {
   const changed = events.filter(({type}) => /\.(drafted|discarded|rejected|issued|cancelled)$/.test(type))
   for (const roundId of await findSalaryRoundsOfOrders(tx.db, [...new Set(changed.map(({subjectId}) => subjectId))])) {

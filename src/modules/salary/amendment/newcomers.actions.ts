@@ -27,8 +27,8 @@ async function findNewcomers(db: Reader, round: SalaryRoundTable, officialIds: s
 }
 
 /**
- * Adds and removes lines in every ordered round to match the personnel register. Pass null as `officialIds` to check
- * everyone.
+ * Updates the salary rounds whose orders are already issued, to match the personnel register. It adds officials who are
+ * missing from a round, and removes those added by mistake. Pass null as `officialIds` to check everyone.
  */
 export async function syncSalaryNewcomers(deps: Deps, caller: Caller, officialIds: string[] | null): Promise<void> {
   for (const each of await listRoundsWithOrders(deps.db)) {
@@ -39,7 +39,8 @@ export async function syncSalaryNewcomers(deps: Deps, caller: Caller, officialId
       const round = await salaryRoundEntity.locked(tx, each.id, null)
       if (round.state !== 'ordered') return
       const {missing, mistaken} = await findNewcomers(tx.db, round, officialIds)
-      // Everyone's records are read, because a newcomer's pool may be derived from the pool of their colleagues.
+      // Read the records of all officials in the round, not only of the newcomers. A newcomer's budget pool may have to
+      // be inferred from that of their colleagues.
       const added = (await findRoundChanges(deps, tx.db, round)).added.filter(({line}) => missing.has(line.officialId))
       await addSalaryLines(tx, round.id, added)
       await deleteSalaryLines(tx.db, pluckIds(mistaken))

@@ -87,7 +87,10 @@ function letterBody(unitId: string, {opening, orderedOn, effectiveOn, steps, not
   })
 }
 
-/** Warns the signer of each letter whose result no longer agrees with the records. */
+/**
+ * Builds warnings for the person who signs the salary letters. There is one for each official whose salary increase no
+ * longer matches the current records and must be amended.
+ */
 export const amendmentWarnings = (lines: readonly SalaryLineWithNames[]) =>
   lines
     .filter(({toAmend}) => toAmend)
@@ -159,7 +162,8 @@ export async function buildSalaryLetters(deps: Deps, round: SalaryRoundTable, li
     const order = orders.find(({id}) => id === line.orderId)
     const issued = issuedTo(line.officialId)
     const amendments = line.edition > 1 ? owed(issued).filter(({isAmendment}) => isAmendment) : []
-    // Somebody who joined the round by an amendment has no earlier letter.
+    // Word the letter as a correction only if the official had an earlier result. An official who was first added to
+    // the salary round by an amendment had none.
     const hadResult = issued.ever.some((each) => each.order.kind === 'salary' && each.orderId !== line.orderId)
     return {
       isFirst: at === 0,

@@ -13,8 +13,8 @@ import {salaryLines} from './line.store.ts'
 import {deriveLineColumns, type HrEnteredEligibilityFacts, parseLineAnswers} from './line.ts'
 import {saveManuallyEnteredScore} from './typed-score.actions.ts'
 
-// No one may answer the questions about their own increase, unless they are the only person in HR. Without this
-// exception, such an office could never order a round.
+// HR staff may not enter the eligibility answers for their own salary increase. The exception is an office with only
+// one HR user, which could otherwise never complete a salary round.
 
 type CallerContext = Pick<Caller, 'actor' | 'ability'> & {db: Reader; today: Day}
 
@@ -27,8 +27,8 @@ export const mustEnterOwnEligibilityAnswers = async (
   !(await hasOtherRoleHolder(asker.db, ['hr-head', 'hr-officer'], [asker.actor.accountId], asker.today))
 
 /**
- * Makes the form wait until a second person has checked an HR officer's answers about their own increase against the
- * documents.
+ * Used when an HR officer enters the eligibility answers for their own salary increase. The submitted form is held back
+ * until a second person has checked the answers against the documents.
  */
 async function requireSecondPersonCheck(tx: Tx, deps: Deps, {id, unitId}: SalaryLineTable, changed: object) {
   const facts = Object.entries(changed).map(([name, value]) => ({
@@ -58,8 +58,9 @@ export function diffEligibilityAnswers(before: HrEnteredEligibilityFacts, after:
 }
 
 /**
- * Saves the answers for a line and reassesses its eligibility. An answer is never rejected because of the budget; the
- * pool is then shown as over budget and cannot be ordered.
+ * Saves the answers to one official's eligibility questions in a salary round, and reassesses their eligibility. The
+ * answers are saved even if they put the official's pool over budget. The pool is then flagged, and no salary order can
+ * be made for it.
  */
 export async function saveLineAnswers(
   tx: Tx,

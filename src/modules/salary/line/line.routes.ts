@@ -233,7 +233,8 @@ export function salaryLineRoutes(router: Routes, deps: Deps): void {
   })
   form('amend', {
     path: `${lineRoute}/amendment`,
-    // The records are read again, so that the form asks for the facts that are missing now.
+    // Recalculate this official's salary line from the current records, so that the form asks for the information that
+    // is still missing.
     async load(ctx: Ctx) {
       const line = await editableLine(ctx, deps)
       const [now] = await recalculateSalaryLines(deps, deps.db, line.round, [line])

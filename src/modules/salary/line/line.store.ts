@@ -50,7 +50,10 @@ export const findSalaryLineWithNames = (db: Reader, id: string) =>
 
 const activeStates = ['open', 'drafted', 'ordered'] as const
 
-/** Lists a round's lines by pool and name, excluding replaced and dropped lines. */
+/**
+ * Lists the officials' entries (lines) in a round of salary increases, sorted by budget pool and then by name. Replaced
+ * and dropped entries are left out.
+ */
 export const linesOfRound = (db: Reader, roundId: string): Promise<SalaryLineWithNames[]> =>
   selectLinesWithNames(db)
     .innerJoin('salaryPool', 'salaryPool.id', 'salaryLine.poolId')
@@ -61,7 +64,10 @@ export const linesOfRound = (db: Reader, roundId: string): Promise<SalaryLineWit
     .orderBy('salaryLine.id')
     .execute()
 
-/** Lists these officials' lines in a round, oldest edition first, excluding replaced and dropped lines. */
+/**
+ * Lists the salary increase rows (lines) of these officials in a salary round, except replaced and dropped rows. An
+ * original row comes before its amended versions.
+ */
 export async function listSalaryLinesOfOfficials(
   db: Reader,
   roundId: string,
@@ -79,7 +85,10 @@ export async function listSalaryLinesOfOfficials(
 export const listSalaryLinesInOrders = (db: Reader, orderIds: string[]) =>
   db.selectFrom('salaryLine').selectAll().where('orderId', 'in', orderIds).execute()
 
-/** Returns the results of an issued order that no amendment has replaced, in the order of their names. */
+/**
+ * Lists the salary increases in an issued order, sorted by the officials' names. Increases that an amendment has
+ * replaced are left out.
+ */
 export const currentLinesOfOrder = (db: Reader, orderId: string) =>
   selectLinesWithNames(db)
     .innerJoin('salaryPool', 'salaryPool.id', 'salaryLine.poolId')
@@ -90,8 +99,8 @@ export const currentLinesOfOrder = (db: Reader, orderId: string) =>
     .execute()
 
 /**
- * Loads the lines of a round or pool with only the columns needed to calculate increases, because a whole pool is
- * recalculated for each percentage that is typed.
+ * Loads the officials' salary lines for a salary round or for one of its budget pools. Only the columns needed to
+ * calculate increases are read, because the whole pool is recalculated each time a user types a percentage.
  */
 export const loadSalaryLineFigures = (db: Reader, column: 'roundId' | 'poolId', id: string) =>
   db
@@ -184,7 +193,10 @@ export async function countUnsentLetters(db: Reader, roundId: string): Promise<n
   return Number(count)
 }
 
-/** Lists the letter of every result that was issued, with the date of its order. Earlier editions come first. */
+/**
+ * Lists the letters that tell officials their result in a salary round, each with the date of its salary order. If a
+ * result was amended, the original comes before the amendment.
+ */
 export const listIssuedSalaryLetters = (db: Reader, roundId: string) =>
   db
     .selectFrom('salaryLine as line')
@@ -197,7 +209,10 @@ export const listIssuedSalaryLetters = (db: Reader, roundId: string) =>
 
 export type IssuedLetter = Awaited<ReturnType<typeof listIssuedSalaryLetters>>[number]
 
-/** Returns the distinct dates of the letters' orders, earliest first. */
+/**
+ * Each salary increase letter is based on a personnel order. Returns the dates of those orders without duplicates,
+ * earliest first.
+ */
 export const distinctOrderDates = (letters: readonly IssuedLetter[]): string[] =>
   [...new Set(letters.flatMap(({orderedOn}) => orderedOn ?? []))].sort()
 

@@ -50,8 +50,8 @@ export type RecordedLineFacts = EligibilityFacts & {
 }
 
 /**
- * HR's answers for facts that the records lack. For a government employee (พนักงานราชการ), `firstScore` is the score of
- * the first half-year and `score` that of the second.
+ * Values that HR enters by hand when the records lack something needed to decide a salary increase. For a government
+ * employee (พนักงานราชการ), `firstScore` is the first half-year's appraisal score and `score` is the second's.
  */
 export type HrEnteredEligibilityFacts = Partial<EligibilityFacts & {firstScore: number | null}>
 
@@ -75,8 +75,8 @@ export function meanScore(answers: HrEnteredEligibilityFacts): number | null {
 }
 
 /**
- * Lists the leave and absence figures for which HR's answer exceeds the record. One late leave form, or a statement
- * that the record is complete, must not silently replace HR's higher figure.
+ * Lists the leave and absence figures for which HR entered a higher number than Mukda's leave records show. HR's number
+ * must not be replaced silently just because one leave form was entered late, or the records were declared complete.
  */
 export const listAbsenceAnswersExceedingRecords = (
   recorded: RecordedLineFacts,
@@ -87,9 +87,10 @@ export const listAbsenceAnswersExceedingRecords = (
   )
 
 /**
- * Merges the data that decides an official's eligibility for a salary increase. For each value, Mukda's records come
- * first, then HR's answer for this official, then HR's declaration for the whole round. One answer always wins:
- * `isHere: false`, which means that this province's governor does not order the increase.
+ * Combines the data that decides whether an official is eligible for a salary increase. Each value comes from Mukda's
+ * records if known, else from HR's answer for this official, else from HR's declaration for the whole round. The
+ * exception is HR's answer `isHere: false`, which overrides the records. It means that this province's governor does
+ * not order the increase.
  */
 export function mergeSalaryEligibilityData(
   line: StoredFacts,
@@ -105,7 +106,8 @@ export function mergeSalaryEligibilityData(
     isHere: answers.isHere === false ? false : (known('isHere') ?? (round.postsDeclared ? true : null)),
     score,
     grade: recorded.grade ?? findGrade(score, parseRoundGrades(round)),
-    // A government employee's appraisal covers the whole year, so a recorded score counts for both half-years.
+    // `halfYearsScored` is the number of half-years that have a score. A government employee's recorded appraisal
+    // covers the whole year, so it counts as two.
     halfYearsScored: recorded.score === null ? halfYearScores(answers).length || null : 2,
     monthsServed: known('monthsServed'),
     monthsSuspended: known('monthsSuspended'),
@@ -123,8 +125,8 @@ const withoutUnknown = (facts: Record<string, string | number | boolean | null>)
   Object.fromEntries(Object.entries(facts).filter(([, value]) => value !== null))
 
 /**
- * A limit too high to be exceeded. If the head of the office has set a maximum for only one of leave and late arrivals,
- * this value is used for the other.
+ * Stands for 'no limit', being too high to exceed. For example, if the head of the office limits late arrivals but not
+ * leave, this value is the limit for leave.
  */
 const noLimit = 999
 
@@ -195,8 +197,9 @@ const conditionNames: Record<string, string> = {
 export const daysInAMonth = 365 / 12
 
 /**
- * Returns the eligibility data with the highest possible leave figures. An agency's reported leave total may or may not
- * include leave forms that were recorded later, so this function adds those forms on top.
+ * Returns an official's eligibility data for the worst case, with the most leave possible. Leave forms may be recorded
+ * after the agency reported its leave total, and it is unknown whether the total includes them. This function assumes
+ * that it does not, and adds them.
  */
 function withLaterLeave(now: ReturnType<typeof mergeSalaryEligibilityData>) {
   const worst = {...now}
@@ -225,7 +228,10 @@ function decideVerdict(
   return gaps.length + missing.length > 0 ? ['unanswered', [...gaps, ...missing]] : ['eligible', []]
 }
 
-/** Calculates a line's derived columns, such as verdict, base and ceiling, from its records and answers. */
+/**
+ * Calculates the derived columns of one official's line in a salary round, such as eligibility, calculation base and
+ * salary ceiling. The inputs are the official's records and HR's answers.
+ */
 export function deriveLineColumns(line: StoredFacts, judging: EligibilityContext) {
   const now = mergeSalaryEligibilityData(line, judging.round)
   const [verdict, reasons] = decideVerdict(now, judging, line)

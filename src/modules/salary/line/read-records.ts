@@ -80,7 +80,10 @@ function findAffiliation({id}: Person, {postings, entries, posts}: SalaryRegiste
   }
 }
 
-/** Reads the facts and the pool name of everyone who was in service in the province on the payroll date. */
+/**
+ * Loads the data needed to decide each official's salary increase, and the name of their budget pool. It covers
+ * everyone who served in the province on the round's payroll date.
+ */
 export async function readRoundRecords(
   db: Reader,
   round: Round,
@@ -98,8 +101,8 @@ export async function readRoundRecords(
     )
   }
   const departments = mapUnitsToDepartments(register.units)
-  // The office that employed an official on the payroll date funds the increase, wherever the official serves when it
-  // takes effect.
+  // Exclude officials who served elsewhere on the round's payroll cut-off date. Their employer on that date pays for
+  // the increase, even if they have moved here since.
   const elsewhere = new Set(
     pluckIds(register.people).filter(
       (id) => findRowValidOn(register.statuses.get(id), days.frozenOn)?.status === servingElsewhereStatus,
@@ -117,8 +120,8 @@ export async function readRoundRecords(
     people.length <= maxIdsInFilter ? pluckIds(people) : null,
   )
   const leave = isEmployeeRound(round) ? new Map<string, HalfYearLeave>() : await loadHalfYearLeave(db, people, days)
-  // An official with no recorded department joins the pool of their colleagues, or else a pool named after their
-  // office.
+  // Salary budget pools are named after departments. For an official whose department is not recorded, use a
+  // colleague's department, or else the name of the office.
   const names = new Map<string | undefined, string>()
   for (const {unitId, department} of people) if (department) names.getOrInsert(departments.get(unitId), department)
   for (const unit of register.units)
@@ -149,7 +152,8 @@ function postAndPay(person: Person & {unitId: string}, register: SalaryRegister,
   const payroll = findRowValidOn(register.salaries.get(person.id), frozenOn)?.salary ?? null
   const salary = findRowValidOn(register.salaries.get(person.id), salaryDate)?.salary ?? null
   const post = {kind: round.staffKind, positionType, level: positionLevel}
-  // The governor does not order the increase of an agency head, whichever administration the position belongs to.
+  // If the position's administration is unknown, assume `provincial` for this check. That still detects an agency head,
+  // whose salary increase the governor does not order under any administration.
   const power = getGovernorAuthority({...post, administration: administration ?? 'provincial'})?.salary
   const isElsewhere = power === 'told' || power === 'opinion'
   const frozen = findAffiliation(person, register, frozenOn).posting
@@ -190,7 +194,8 @@ function calculateServiceFacts(
   const isPunished = register.entries
     .get(id)
     ?.some(({kind, validFrom, details}) => kind === 'penalty' && isWithin(validFrom) && details.penalty !== 'ภาคทัณฑ์')
-  // An imported workbook can show a suspension or study leave without its start date.
+  // A suspension or study leave that was imported from a workbook may have no start date. The months served and the
+  // months suspended are then unknown.
   const atFirst = findRowValidOn(register.statuses.get(id), from)
   const isUndated = atFirst?.validFrom === null && [suspendedStatus, 'ลาศึกษาต่อ'].includes(atFirst.status)
   const unexcused = leave?.unexcusedDays ?? null

@@ -1,4 +1,5 @@
-// Reads the files of one kind of staff in a province, in the same few queries however many there are.
+// Loads the personnel files that a salary round needs: those of one staff category in one province. The number of
+// queries does not grow with the number of officials.
 
 import type {Reader} from '#core'
 import {readJson} from '#lib'

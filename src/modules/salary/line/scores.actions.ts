@@ -1,5 +1,6 @@
-// Imports scores into a salary round. A score is recorded as the appraisal round's result, and is stored on the salary
-// line only if no appraisal round accepts it.
+// Imports appraisal scores from a spreadsheet into a salary round. Each score is saved as the official's result in the
+// matching appraisal round. If no appraisal round can take it, it is saved on the official's line in the salary round
+// instead.
 import {type Caller, can, type Deps, type Tx} from '#core'
 import {invalidField, type Message} from '#lib'
 import type {ParsedTable} from '#lib/tables'
@@ -69,8 +70,8 @@ export async function createSalaryScoreImportHandler(
 type Row = {line: SalaryLineTable; answers: HrEnteredEligibilityFacts; result?: number}
 
 /**
- * Imports a table of scores. The uploader is usually in the table too, so that row is skipped for a colleague to enter,
- * instead of being rejected.
+ * Imports appraisal scores from a spreadsheet into a salary round. Users may not enter their own score, but the
+ * uploader is usually in the spreadsheet too. That row is skipped without an error, and left for a colleague to enter.
  */
 async function importScores(tx: Tx, deps: Deps, id: string, table: ParsedTable, toldOn: Day | null) {
   const round = await lockOpenSalaryRound(tx, id)
@@ -133,7 +134,10 @@ async function importScores(tx: Tx, deps: Deps, id: string, table: ParsedTable, 
   return {people, hasOwn}
 }
 
-/** Why a score does not become the appraisal's result. */
+/**
+ * Returns a note on why a score imported into a salary round is not also saved as the official's appraisal result. For
+ * example, the appraisal may already have a different score that is not released yet.
+ */
 function explainUnrecordedScore(
   appraisal: Awaited<ReturnType<typeof prepareRoundsForScoreImport>>,
   who: string,

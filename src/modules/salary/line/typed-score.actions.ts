@@ -1,4 +1,5 @@
-// A score that is typed for one person becomes the result of the appraisal round, as a score from a workbook does.
+// Handles an appraisal score that HR types in for one official during a salary round. The score is saved as that
+// official's appraisal result, just like a score imported from a workbook.
 import type {Ability, Deps, Reader, Tx} from '#core'
 import {invalidField, type Message} from '#lib'
 import {
@@ -21,7 +22,10 @@ export const isCompleteScore = (
   round: SalaryRoundTable,
 ): boolean => score !== null && (firstScore !== null || !isEmployeeRound(round))
 
-/** Returns the typed score, unless it only repeats the answers that the line already has. */
+/**
+ * Returns the appraisal score that the user entered for an official's salary line. Returns null if the same values were
+ * already saved on the line and the line has no score from other records.
+ */
 function newScore(line: SalaryLineTable, typed: HrEnteredEligibilityFacts): number | null {
   const stored = parseLineAnswers(line)
   const isRepeated = (['firstScore', 'score'] as const).every(
@@ -36,14 +40,15 @@ const scoreToReplace = async (db: Reader, ability: Ability, {round, officialId}:
   findReplaceableScore(db, ability, await appraisalIdsOf(db, round), officialId)
 
 /**
- * Whether the line's score is a total entered from a signed paper form, which HR can correct by entering another score.
+ * Whether HR can correct an official's appraisal score in a salary round by typing a new one. This is true if the score
+ * was entered as a total from a signed paper form.
  */
 export const hasCorrectableScore = async (db: Reader, ability: Ability, line: LineInRound): Promise<boolean> =>
   (await scoreToReplace(db, ability, line))?.isFromPaper ?? false
 
 /**
- * Returns a confirmation question if the score that HR entered would replace a different total from an appraisal form
- * completed in Mukda.
+ * Asks HR to confirm a manually entered score that would overwrite a different score from an appraisal form completed
+ * in Mukda. Returns the question, or an empty list if none is needed.
  */
 export async function listScoreOverwriteConfirmations(
   db: Reader,

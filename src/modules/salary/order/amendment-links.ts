@@ -1,4 +1,4 @@
-// Leads from an issued order to the forms that amend its results.
+// Builds the links from an issued salary order to the forms that amend each official's increase.
 import {type Ability, can, type Reader} from '#core'
 import {fullName} from '#thai'
 import {currentLinesOfOrder} from '../line/line.store.ts'

@@ -28,7 +28,10 @@ type Draft = {
   heading: SalaryOrderHeading
   correctsOrderId: string | null
   terms: Omit<IncreaseOrder['terms'], 'poolId' | 'department' | 'roundOn' | 'pay'>
-  /** The results in the order. Either all of these officials are retiring, or none is. */
+  /**
+   * The salary increases to include in the order. One order never mixes retiring officials with those who stay in
+   * service.
+   */
   results: readonly (SalaryResult & {more?: Partial<IncreaseFigures>})[]
 }
 

@@ -22,8 +22,8 @@ import {type OrderUpdateForPayroll, parseSentOrderIds} from './payer-updates.ts'
 const t = translator('th')
 
 /**
- * Whether an order grants special pay. This includes legacy amendments without `terms`, which amended salary and
- * special pay in one order.
+ * Whether an order grants special pay. Earlier releases amended salary and special pay together in one order, so those
+ * amendments count too. They are recognised by having no `terms`.
  */
 export const givesSpecialPay = ({kind, correctsOrderId, terms}: OrderTable): boolean =>
   kind === 'special-pay' || (correctsOrderId !== null && !terms)
@@ -61,9 +61,9 @@ function lastDayOwed(order: OrderTable): Day {
 }
 
 /**
- * Returns functions that calculate the arrears owed under each order, up to the end of the month of the order's date.
- * The order's annex counts only up to the month in which it was drafted. `isAmendment` is false for a round's original
- * orders, which also owe back pay because they are issued after their effective date.
+ * Returns functions that calculate the back pay owed under each order of a salary round. They count to the end of the
+ * month in which the order is dated, whereas the order's annex stops at the month in which it was drafted. Original
+ * orders (`isAmendment` is false) owe back pay too, because they are issued after their effective date.
  */
 export async function loadOrderArrears(db: Reader, round: SalaryRoundTable, officialIds: string[]) {
   const {isPaid, exitOf} = await loadPayrollStatus(db, officialIds)

@@ -66,8 +66,9 @@ async function loadExportRows(deps: Deps, round: SalaryRoundTable, poolId: strin
     const salary = (line.salary ?? 0) + increase.raised
     const next = forPayer ? findNextSalary(rows.get(line.officialId) ?? [], round.effectiveOn, salary) : undefined
     const ends = next?.validFrom && t('salaryLine.later.ends', {day: addDays(next.validFrom, -1)})
-    // Arrears are calculated only until an official transfers or leaves. If the increase was already reported to the
-    // paying office, that office may still be paying it, so a warning tells it to stop.
+    // Arrears are calculated only up to the date on which an official transfers or leaves. However, the paying office
+    // may already have been told of the increase and still be paying it. In that case, add a warning to stop the
+    // payments.
     const isWithdrawn = forPayer && exit && !belongsInProvincialSalaryOrder(line) && amounts.length > 0
     const sent = isWithdrawn ? issued.lines.findLast((each) => each.raised > 0 && sentIds.has(each.orderId)) : undefined
     const warnings = [
@@ -159,9 +160,9 @@ function totalsRow(names: Column[], rows: ExportCellValue[][]): ExportCellValue[
 }
 
 /**
- * Builds a round's sheet for DPIS or the paying office. The payer's list for a single `pool` is sent to that
- * department, and ends with totals. Unless `everybody` is set, the payer's list omits officials whose orders were all
- * in an earlier list.
+ * Builds a worksheet of a salary round's increases, either for DPIS (the government's HR system) or for the paying
+ * office. With `pool`, the paying office's list is for that one department and ends with totals. That list omits
+ * officials whose orders were all reported earlier, unless `everybody` is set.
  */
 export async function buildSalaryExportSheet(
   deps: Deps,
@@ -176,8 +177,8 @@ export async function buildSalaryExportSheet(
       ? [...payerColumns, 'order', 'effectiveOn', ...extraPayerColumns, 'remark']
       : (Object.keys(columns) as Column[]).filter((name) => name !== 'payer' && !extraPayerColumns.includes(name))
   const all = await loadExportRows(deps, round, pool?.id, list === 'payer')
-  // Retiring officials are omitted, because another office pays them from then on. An amendment is listed even if it
-  // removes an increase.
+  // Decide who appears on the list for the paying office. Retiring officials are omitted, because another office pays
+  // them after retirement. An official whose increase was amended is listed even if no increase remains.
   const isPaid = ({line, raised, specialPay, cancellations, unsent}: Row) =>
     line.retires === 0 &&
     (everybody || unsent.length > 0) &&

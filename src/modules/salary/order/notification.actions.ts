@@ -63,7 +63,8 @@ export async function recordSalaryLettersSent(
   const days = ordered.map((line) => line.letterSentOn)
   const which = days.includes(null) ? null : days.sort().at(-1)
   const batch = ordered.filter((line) => line.letterSentOn === which)
-  // The letters of an order that was issued after this date did not go out with the earlier letters.
+  // Mark as sent only the letters whose salary order was issued by `letterSentOn`. Letters about a later order cannot
+  // have been sent on that date.
   const earlier = batch.filter((line) => (orderDates.get(line.id) ?? '') <= letterSentOn)
   const those = earlier.length > 0 ? earlier : batch
   await updateSalaryLines(
@@ -74,8 +75,9 @@ export async function recordSalaryLettersSent(
 }
 
 /**
- * Asserts that a list for the paying office can be made: the round has an issued order, or orders were sent earlier,
- * even if all have since been cancelled. Returns the list's earliest allowed date.
+ * Asserts that a salary round has orders to report to the office that pays salaries. An order must be issued, or have
+ * been sent there earlier, even if it was cancelled since. Returns the earliest date on which the list of orders may be
+ * sent.
  * @throws Refusal conflict
  */
 export const assertPayerListAvailable = (round: SalaryRoundTable): Day =>

@@ -16,8 +16,8 @@ const t = translator('th')
 export type SalaryResult = SalaryTimeline & {line: SalaryLineWithNames; increase: Increase; rows: readonly PayRow[]}
 
 /**
- * Returns the message key that explains why the province does not order an official's increase, or an empty list if it
- * does.
+ * Explains why an official is left out of the province's salary increase order, for example because they have left
+ * service. Returns one message key, or an empty list if the official is not left out.
  */
 export function listExclusionReasonMessageKeys(line: SalaryLineTable): string[] {
   if (line.verdict === 'left') return ['salaryLine.leftBefore']
@@ -33,8 +33,9 @@ export const formatLineRemark = (line: SalaryLineTable): string =>
   ].join(' ')
 
 /**
- * Describes the later salaries in an official's file that an increase affects. A lower salary may be a confidential
- * penalty, so its amount is omitted from signed documents (`isSigned`).
+ * Describes how a salary increase affects the later entries in the official's salary history. Set `isSigned` if the
+ * text is for a signed document. The amount of a later, lower salary is then left out, because it may reveal a
+ * confidential penalty.
  */
 export function describeEffectOnLaterSalaries({line, increase, steps}: SalaryResult, isSigned = false): string[] {
   const salary = (line.salary ?? 0) + increase.raised
@@ -75,8 +76,8 @@ export function buildIncreaseFiguresFromResult(round: SalaryRoundTable, result: 
 }
 
 /**
- * Returns the date on which a line's increase takes effect. An official who retires on 30 September gets the increase
- * on that date, for the pension (SR-14).
+ * Returns the date on which an official's salary increase takes effect, normally the round's effective date. An
+ * official who retires on 30 September gets it on that day instead, so that it counts towards the pension (SR-14).
  */
 export const increaseEffectiveDate = (round: SalaryRoundTable, {retires}: SalaryLineTable): Day =>
   retires ? salaryRoundDates(round).to : round.effectiveOn

@@ -3,8 +3,8 @@ import {appointmentOrderActions, type MonthAmount} from '#modules/personnel'
 import {addDays, addMonths, type Day, daysBetween} from '#thai'
 
 /**
- * A salary row of a personnel file; lists of rows are sorted by date and ID. `action` is the action of the order that
- * wrote the row. `lineId` is set if the row only restates a salary as the consequence of a late order.
+ * One row of an official's salary history. Arrays of these rows are sorted by date, then ID. `action` is the type of
+ * order line that created the row. `lineId` is set if the row only restates a salary because an order was entered late.
  */
 export type PayRow = {
   id: string
@@ -23,16 +23,16 @@ export const findRowValidOn = <Row extends {validFrom: Day | null}>(rows: readon
 const isIncrease = ({salaryRoundId, lineId}: PayRow) => salaryRoundId !== null && !lineId
 
 /**
- * Whether a salary row written by an appointment order merely repeats an earlier salary. Such an order quotes the
- * salary known when it was drafted, which may be outdated. The row therefore changes pay only if it states a new
- * amount.
+ * Whether a salary recorded by an appointment order only repeats an amount that the official already had. Such an order
+ * quotes the salary known when it was drafted, which may be out of date. It therefore counts as a change of pay only if
+ * the amount is new.
  */
 function repeatsEarlierSalary(row: PayRow, all: readonly PayRow[]): boolean {
   if (!appointmentOrderActions.some((action) => action === row.action)) return false
   const isBefore = (other: PayRow) =>
     (other.validFrom ?? '') < (row.validFrom ?? '') || (other.validFrom === row.validFrom && isIncrease(other))
-  // If an appointment was cancelled and reissued for a later date, the reissued order's salary is not treated as a
-  // repeat of the cancelled order's salary.
+  // Ignore superseded rows of the same action when looking for an earlier, equal salary. Otherwise an appointment that
+  // was cancelled and reissued for a later date would seem to repeat its own salary.
   const isReplaced = (other: PayRow) => other.supersededAt !== null && other.action === row.action
   return all.some((other) => other.salary === row.salary && isBefore(other) && !isReplaced(other))
 }
@@ -42,15 +42,19 @@ function repeatsEarlierSalary(row: PayRow, all: readonly PayRow[]): boolean {
  */
 export const isAnnualRetirementDate = (day: Day | null): boolean => day?.endsWith('-09-30') === true
 
-/** Filters the salary rows to those that the paying office actually pays. */
+/**
+ * Keeps only the salary history rows that change what the official is paid. It drops rows that merely repeat an earlier
+ * salary, and a retiring official's increase on 30 September, which is never paid out.
+ */
 const paidRows = (all: readonly PayRow[]) =>
   all.filter((row) => !repeatsEarlierSalary(row, all) && !(isIncrease(row) && isAnnualRetirementDate(row.validFrom)))
 
 const isValid = ({supersededAt}: PayRow) => supersededAt === null
 
 /**
- * The salary from `validFrom` on: `filed` is the amount in the personnel file, `paid` the amount ordered to be paid,
- * and `due` the correct amount. `other` says whether another order of that date sets the salary or only repeats it.
+ * An official's salary from the date `validFrom`. `filed` is the amount in the personnel file, `paid` is the amount
+ * ordered to be paid, and `due` is the correct amount. If another order takes effect on that date, `other` is 'decides'
+ * if it sets a new salary, or 'repeats' if it only restates the existing one.
  */
 type PayStep = {validFrom: Day; filed: number; paid: number; due: number; other: 'decides' | 'repeats' | null}
 
@@ -67,7 +71,8 @@ export function buildSalaryTimeline(all: readonly PayRow[], roundId: string, fro
   let due = salary
   const steps = [...days].map((validFrom): PayStep => {
     const other = rows.findLast((row) => row.validFrom === validFrom && row.salaryRoundId === null)
-    // a promotion never lowers pay
+    // A salary that was set outside a salary round replaces the amount due. A promotion with a lower salary is ignored,
+    // because a promotion never lowers pay.
     const decides = other && paid.includes(other) && (other.action !== 'promote' || (other.salary ?? 0) >= due)
     if (decides) due = other.salary ?? 0
     const salaryIn = (some: PayRow[]) => findRowValidOn(some, validFrom)?.salary ?? 0
@@ -99,8 +104,9 @@ export function prorateByMonth(from: Day, until: Day, differenceOn: (day: Day) =
 }
 
 /**
- * Calculates the arrears for the time before `from`, caused by salaries that were entered or cancelled after the
- * round's result. The correction of a copying error is ignored, because it changed no pay.
+ * Calculates the monthly back pay for the time before `from`. It arises when a salary change is entered or cancelled
+ * after the salary round's increase was recorded. A correction of a copying error is ignored, because the actual pay
+ * did not change.
  */
 export function calculateEarlierArrears(all: readonly PayRow[], roundId: string, from: Day): MonthAmount[] {
   const rows = paidRows(all).filter(isValid)
@@ -129,8 +135,9 @@ export function calculateEarlierArrears(all: readonly PayRow[], roundId: string,
 }
 
 /**
- * Returns a function that gives, for any date, how much an order entry changed the monthly pay. It uses the rows known
- * when the entry was applied or, with `atEnd`, when it was cancelled.
+ * Returns a function that calculates how much one order line changed an official's monthly pay on a given date. It
+ * compares the salary history with and without that line. The history is taken as it stood when the line was applied
+ * or, if `atEnd` is set, when it was cancelled.
  */
 export function createPayChangeLookup(all: readonly PayRow[], lineId: string, atEnd = false): (day: Day) => number {
   const at = all.find(({id}) => id === lineId)?.[atEnd ? 'supersededAt' : 'recordedAt'] ?? ''
@@ -145,7 +152,10 @@ export function createPayChangeLookup(all: readonly PayRow[], lineId: string, at
   }
 }
 
-/** Finds the first salary row after `from` that replaces a round's salary with a different amount. */
+/**
+ * Finds the official's next salary change after a round of salary increases. This is the first valid row that starts
+ * after `from` and has an amount other than `salary`.
+ */
 export const findNextSalary = (all: readonly PayRow[], from: Day, salary: number) =>
   paidRows(all).find(
     (row) =>

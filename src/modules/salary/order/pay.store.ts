@@ -14,8 +14,8 @@ import {findRowValidOn} from './pay-plan.ts'
 const byOfficial = <Row extends {officialId: string}>(rows: Row[]) => Map.groupBy(rows, ({officialId}) => officialId)
 
 /**
- * Loads the salary history of the officials who have a salary row dated `from` or later. The others are omitted,
- * because no later salary follows their increase.
+ * Loads the full salary history of each official in `ids` who has a salary change on or after `from`. The other
+ * officials are omitted, because they have no later salary that an increase on that date could affect.
  */
 export async function loadPayRows(db: Reader, ids: string[], from: Day) {
   const later = await readInBatches(ids, (batch) =>

@@ -1,4 +1,5 @@
-// What the payer has to be told of: each order that was issued, and each that was cancelled afterwards.
+// Lists the salary orders that must be reported to the paying office. An order is reported when it is issued, and again
+// if it is cancelled.
 import type {Reader} from '#core'
 import {pluckIds, readJson} from '#lib'
 import type {OrderTable} from '#modules/personnel'
@@ -7,7 +8,8 @@ import type {SalaryRoundTable} from '../tables.ts'
 import {isSalaryOrderIssued} from './order.ts'
 
 /**
- * An issue or cancellation to report to the paying office. `paper` is the order itself, or the order that cancels it.
+ * The issue or cancellation of a salary order, which must be reported to the office that pays salaries. For an issue,
+ * `paper` is the same as `order`. For a cancellation, `paper` is the cancelling order.
  */
 export type OrderUpdateForPayroll = {order: OrderTable; paper: OrderTable}
 

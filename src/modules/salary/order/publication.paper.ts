@@ -1,5 +1,6 @@
-// The public announcement of a round's percentages. It contains no amounts, and names only the top-rated officials whom
-// no appraisal round announces.
+// The public announcement of a salary round's increase percentages, without any amounts. Top-rated officials are
+// normally announced by their appraisal round. This document names only those whose score exists solely in the salary
+// round.
 import {type Reader, translator} from '#core'
 import {listAppraisedOfficialIds, loadAppraisalRoundsEndingOn, publishedGrades} from '#modules/performance'
 import {loadUnitDirectoryOnDate} from '#modules/personnel'
@@ -20,8 +21,8 @@ import {isEmployeeRound, parseRoundGrades, roundPublicationPrintPath, salaryRoun
 import type {SalaryRoundTable} from '../tables.ts'
 
 /**
- * Lists the top-rated officials whom no appraisal round can announce, because their scores exist only in the salary
- * round (SR-10).
+ * Lists the top-rated officials whose score was entered only in the salary round. Top ratings are normally announced
+ * from the appraisal round, which has no result for these officials (SR-10).
  */
 async function topNames(db: Reader, round: SalaryRoundTable) {
   const {ids} = await loadAppraisalRoundsEndingOn(db, round.unitId, round.staffKind, salaryRoundDates(round).to)

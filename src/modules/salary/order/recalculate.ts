@@ -55,8 +55,8 @@ export async function addSalaryTimelines<Each extends {line: SalaryLineWithNames
 function mergeCurrentRecords(line: SalaryLineWithNames, now: string | undefined, isElsewhere: boolean): string {
   if (now === line.recorded) return now
   const before = parseRecordedLineFacts(line)
-  // Older releases amended a transfer as if the official had left service. Such an order is not amended again merely
-  // for its wording.
+  // When an official transferred elsewhere, older releases amended the salary order to say that the official had left
+  // service. Keep that status, so that the order is not amended a second time just to change its wording.
   const isAmended = before.ends === 'left' && line.state === 'ordered'
   if (now === undefined && isElsewhere && !isAmended)
     return JSON.stringify({...before, isHere: false, servedElsewhere: true, payroll: 0})
@@ -65,8 +65,8 @@ function mergeCurrentRecords(line: SalaryLineWithNames, now: string | undefined,
   const after = readJson<RecordedLineFacts>(now)
   after.score ??= before.score
   after.grade ??= before.grade
-  // An agency's leave summary may lack the number of days or the number of occasions. Older Mukda versions filled in
-  // the missing number from leave forms. That stored number is preserved here.
+  // An agency's leave summary may give the days of leave but not the number of times, or the reverse. Earlier releases
+  // filled the gap from leave forms. Keep the number that they stored, as long as the other number is unchanged.
   const pair = ['leaveDays', 'leaveTimes'] as const
   if (!after.leaveContradictions && pair.some((name) => after[name] && after[name] === before[name]))
     for (const name of pair) after[name] ??= before[name]
@@ -75,7 +75,10 @@ function mergeCurrentRecords(line: SalaryLineWithNames, now: string | undefined,
   return JSON.stringify(after)
 }
 
-/** Reads the records of these lines again. Returns a function that gives a line's `recorded` as it would be today. */
+/**
+ * Reloads the personnel data from which these salary increases were calculated. Returns a function that gives the
+ * up-to-date value of a salary line's `recorded` column.
+ */
 export async function loadCurrentSalaryFactsLookup(
   db: Reader,
   round: SalaryRoundTable,
@@ -94,8 +97,9 @@ export async function loadCurrentSalaryFactsLookup(
 }
 
 /**
- * Recalculates lines from the current records. In each result, `was` is the input line, and `lacksRate` means that the
- * pool has no percentage for the official's current position type and rating.
+ * Recalculates officials' salary increases from their current records. In each result, `was` is the line before
+ * recalculation. `lacksRate` means that the budget pool has no increase percentage for the official's current position
+ * type and rating.
  */
 export async function recalculateSalaryLines(
   deps: Deps,

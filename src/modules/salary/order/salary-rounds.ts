@@ -41,8 +41,8 @@ import {redraftOrders} from './settle.actions.ts'
 const t = translator('th')
 
 /**
- * Returns the values of a line that an order prints or applies to the personnel file. Other changes, such as a day of
- * leave within the limit, do not make the order outdated.
+ * Returns the details of an official's salary increase that the order prints or writes to the personnel file. The order
+ * is outdated only if one of them changes. For example, an extra day of leave within the limit does not affect it.
  */
 function printedValues(line: SalaryLineTable, figures: IncreaseFigures, {kind}: OrderTable) {
   const {positionNumber, ...post} = parseRecordedLineFacts(line)
@@ -102,13 +102,15 @@ async function outdatedLines(deps: Deps, db: Reader, round: SalaryRoundTable, or
 }
 
 /**
- * Caches the outdated lines, because the page, form, printout and signature each need them and a large round takes half
- * a second. Entries are keyed by a change stamp, so that the cache also works inside the signing transaction.
+ * Caches which entries of a round's salary orders no longer match the records. The check takes half a second for a
+ * large round, and the page, form, printout and signing all need it. The cache key changes whenever the source records
+ * do, so the cache is also safe inside the signing transaction.
  */
 const outdatedLinesCache = createObjectCache<Reader, {lines?: OutdatedOrderNote[]}>(4)
 
 async function cachedOutdatedLines(deps: Deps, db: Reader, round: SalaryRoundTable, orders: OrderTable[]) {
-  // The cache is bypassed once a round is ordered, because results then also depend on pending amendments.
+  // Skip the cache once an order has been issued for the salary round. The result then also depends on pending
+  // amendments.
   if (round.orderedOn) return outdatedLines(deps, db, round, orders)
   const exits = JSON.stringify(await listPendingOrderedDepartures(db, round.effectiveOn))
   const stamp = `${deps.clock.today()} ${await countEventsSinceRoundBegan(db, round)} ${exits}`

@@ -1,4 +1,5 @@
-// Turns a round into draft orders, and back. The orders are decided, issued and applied like any other.
+// Creates draft personnel orders from a salary round's results, and undoes that step. The orders are then approved,
+// issued and applied like any other personnel order.
 import {type Deps, type RecordedEvent, type Tx, translator} from '#core'
 import {conflict, invalid, type Problem, pluckIds} from '#lib'
 import {discardSalaryIncreaseOrder, type OrderTable, parseSalaryIncreaseTerms} from '#modules/personnel'
@@ -29,7 +30,10 @@ const problem = (key: string, values = {}): Problem => ({
   message: {key: `salaryRound.problem.${key}`, values},
 })
 
-/** Reads the results that are not yet in an order, by pool, and the problems that prevent drafting their orders. */
+/**
+ * Calculates the salary increases that are not yet in an order, grouped by budget pool. Also lists the problems that
+ * prevent drafting the orders for them.
+ */
 async function readOpenResults(tx: Tx, deps: Deps, round: SalaryRoundTable, funding: string | null) {
   const law = await loadSalaryLaw(deps, tx.db, round)
   const all = await linesOfRound(tx.db, round.id)
@@ -40,7 +44,8 @@ async function readOpenResults(tx: Tx, deps: Deps, round: SalaryRoundTable, fund
     const results = own
       .filter((line) => line.state === 'open' && belongsInProvincialSalaryOrder(line))
       .map((line) => ({line, increase: increaseOfLine(line, terms.rates, law)}))
-    // An official who joins an already ordered pool is entitled to its percentages, even if the budget is spent.
+    // A budget pool's increase percentages are fixed once any of its increases has been ordered. An official who joins
+    // the pool later is entitled to the same percentages, even if the budget is spent.
     const isFixed = own.some(({state}) => state === 'ordered')
     return {pool, results, isFixed, ...calculatePoolTotals(own, terms, law)}
   })
@@ -103,7 +108,7 @@ async function draftOrders(tx: Tx, deps: Deps, id: string, heading: SalaryOrderH
 }
 
 /**
- * Drafts the orders for a round's open results.
+ * Drafts the orders for those salary increases in a round that are not in an order yet.
  * @throws Refusal invalid with every problem that prevents drafting
  */
 export async function draftSalaryRoundOrders(
@@ -129,7 +134,8 @@ const reopenedLineColumns = {
 } as const
 
 /**
- * Discards these orders and the orders that depend on them, and reopens the round for their lines.
+ * Discards these salary increase orders and any orders that depend on them. The officials' salary lines in those orders
+ * lose their calculated increases and become open again.
  * @returns the number of reopened lines
  */
 async function discardOrdersAndReopen(tx: Tx, round: SalaryRoundTable, orders: readonly OrderTable[], reason: string) {
@@ -154,8 +160,8 @@ async function discardOrdersAndReopen(tx: Tx, round: SalaryRoundTable, orders: r
 }
 
 /**
- * Reopens a round for officials in draft or abandoned orders, and for officials not yet in the round. Other orders are
- * not affected.
+ * Reopens a salary round for editing. This affects the officials whose order is still a draft or was abandoned, and
+ * those not yet in the round. All other orders stay as they are.
  */
 export async function reopenRound(tx: Tx, deps: Deps, id: string, reason: string): Promise<void> {
   const round = await salaryRoundEntity.lockForUpdate(tx, id, 'edit', null)
@@ -209,8 +215,8 @@ export async function syncRoundsWithOrders(tx: Tx, events: readonly RecordedEven
 }
 
 /**
- * Updates a round and its lines to match its orders, which are issued and cancelled in the personnel module. The
- * payer's list becomes outdated when an order is issued or cancelled.
+ * Updates the status of a salary round and its lines after the personnel module has changed the round's orders. If an
+ * order was issued or cancelled, the list for the paying office becomes outdated.
  */
 async function syncRound(tx: Tx, id: string, changedOrderIds: string[]): Promise<void> {
   const isListChanged = changedOrderIds.length > 0
@@ -233,7 +239,8 @@ async function syncRound(tx: Tx, id: string, changedOrderIds: string[]): Promise
   const changed = all.filter((line) => line.state !== stateOf(line))
   await updateSalaryLines(
     tx.db,
-    // A replaced result that comes back into force needs a new letter.
+    // If a salary result was replaced and now applies again, its notification letter must be sent again. Clear the date
+    // on which it was sent.
     changed.map((line) => [
       line,
       {state: stateOf(line), letterSentOn: line.state === 'replaced' ? null : line.letterSentOn},
@@ -252,7 +259,8 @@ async function syncRound(tx: Tx, id: string, changedOrderIds: string[]): Promise
   const state = round.state === 'open' ? 'open' : orderedOn === null ? 'settled' : 'ordered'
   if (changed.length > 0 || isListChanged || orderedOn !== round.orderedOn)
     await salaryRoundEntity.change(tx, round, {orderedOn, sentToPayerOn, sentOrders, state}, 'followed')
-  // Somebody may have moved in while the orders waited for their signature.
+  // Recheck the salary round once its first order is issued. An official may have transferred into the province while
+  // the orders were waiting to be signed.
   if (state === 'ordered' && round.state === 'settled')
     await scheduleJob(tx.db, {kind: salaryRecheckJobName, slot: salaryRecheckJobName})
 }

@@ -1,4 +1,4 @@
-// The page on which a pool's percentages are tried out.
+// The page on which a user previews different salary increase percentages for the officials who share one budget pool.
 import {can, type Translate} from '#core'
 import type {Message} from '#lib'
 import {formatPositionName} from '#modules/personnel'
@@ -36,8 +36,9 @@ export type PoolPageData = SalaryPoolTable & {
 }
 
 /**
- * Lists the combinations of position type and rating that apply to eligible or undecided officials, by type and with
- * the highest rating first.
+ * Lists the pairs of position type and appraisal rating for which HR must set an increase percentage. A pair is
+ * included if some official with it is eligible or may still be. The pairs are sorted by type, then from the highest
+ * rating down.
  */
 export function listRateCells(round: SalaryRoundTable, figures: readonly LineFigures[]): RateCell[] {
   const here = figures.filter(

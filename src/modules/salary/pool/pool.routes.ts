@@ -1,4 +1,5 @@
-// A pool's form is tried out by GET, with its fields in the query, and saved by POST.
+// Routes for setting the salary increase percentages of one budget pool. A GET request previews the percentages given
+// in its query string, and a POST saves them.
 import {can, type Deps} from '#core'
 import {forbidden, notFound, orNotFound, Refusal} from '#lib'
 import {buildNormalisedSearchText} from '#thai'
@@ -143,8 +144,8 @@ export function poolRoutes(router: Routes, deps: Deps): void {
         ...pool.typed,
         ...(pool.typed?.try === 'propose' && pool.trial.state === 'tried' && typedRates(pool, pool.trial.terms)),
       }),
-      // A preview keeps the version with which the form was opened, so that saving cannot silently overwrite a
-      // colleague's changes.
+      // When the user previews the increases, keep the version number from when the form was first opened. With the
+      // latest number, saving could silently overwrite a change that a colleague made in between.
       version: ({typed, version}) => Number(typed?.version) || version,
       requireVersion: true,
       check: ({ownPercent, remark}) =>

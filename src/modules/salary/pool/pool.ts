@@ -19,7 +19,10 @@ export const parsePoolTerms = ({rates, reservePercent}: SalaryPoolTable): PoolRa
   reservePercent,
 })
 
-/** Returns the key of a line's percentage. Percentages are set by position type and rating (SR-09). */
+/**
+ * Returns the key for looking up an official's salary increase percentage. There is one percentage for each combination
+ * of position type and appraisal rating (SR-09).
+ */
 export const rateCellKey = ({positionType, grade}: Pick<LineFigures, 'positionType' | 'grade'>): string =>
   `${positionType} ${grade}`
 
@@ -30,7 +33,8 @@ export function increaseAtPercent(line: LineFigures, percent: number, law: Salar
   const {verdict, salary, base, ceiling} = line
   if (verdict !== 'eligible' || salary === null || base === null || ceiling === null) return noIncrease
   const increase = calculateIncrease({salary, base, ceiling}, percent, law.step)
-  // Retiring officials get no special pay, because it is paid for the coming months.
+  // Special pay replaces the part of an increase that exceeds the salary ceiling. Retiring officials do not get it,
+  // because it is paid for the coming months, when they will have left.
   return law.hasSpecialPay && line.retires === 0 ? increase : {...increase, specialPay: 0}
 }
 
@@ -42,8 +46,8 @@ export const toIncreaseAmounts = ({percent, calculated, raised, specialPay}: Lin
 })
 
 /**
- * Returns a line's increase. Once the line is in an order, the stored figures are used regardless of the current
- * percentages.
+ * Returns one official's salary increase, calculated from the current `rates`. Once the increase is in a personnel
+ * order, returns the stored figures instead.
  */
 export const increaseOfLine = (line: LineFigures, rates: Rates, law: SalaryLaw): Increase =>
   line.percent === null
@@ -100,9 +104,9 @@ export type PoolTotals = ReturnType<typeof calculatePoolTotals>
 type Pool = {lines: readonly LineFigures[]; reservePercent: number; grades: readonly GradeScoreBand[]; law: SalaryLaw}
 
 /**
- * Whether an official's salary is left out of the budget when Mukda proposes percentages. If eligibility is still
- * undecided, the money is set aside for that official. If the salary looks mistyped, the budget derived from it may not
- * exist.
+ * Whether to ignore an official's share of the budget when proposing salary increase percentages. If their eligibility
+ * is still undecided, that share is kept for them. If their salary is above the ceiling, it may be mistyped, and the
+ * share calculated from it may not really be available.
  */
 const isHeldBack = (line: LineFigures) => line.verdict === 'unanswered' || isAboveCeiling(line)
 
@@ -122,7 +126,8 @@ export function proposeRates({lines, reservePercent, grades, law}: Pool): Rates 
   const costAt = (line: LineFigures, percent: number) => budgetCost(increaseAtPercent(line, percent, law), law)
 
   /**
-   * Whether these percentages fit the budget. The reserve pays only for individual percentages above the rating's
+   * Whether the budget covers these increase percentages, given as one per performance rating. The standard increases
+   * must fit without the reserve. The reserve may pay only the extra cost of officials who get more than their rating's
    * percentage.
    */
   function fits(percents: readonly number[]): boolean {

@@ -1,4 +1,5 @@
-// How the lines of a round differ from what the records, the table and the rules say now.
+// Finds what is out of date in a salary round. Each official's stored line is compared with one recalculated from the
+// current records, salary table and rules.
 import {type Deps, hasChangedFields, type Reader} from '#core'
 import {conflict, readJson} from '#lib'
 import {loadRuleDeadlines} from '#modules/compliance'
@@ -74,7 +75,8 @@ export async function findRoundChanges(deps: Deps, db: Reader, round: SalaryRoun
     ({edition, state}) => edition === 1 || state !== 'drafted',
   )
   const stored = new Map(currentLines.map((line) => [line.officialId, line]))
-  // In a reopened round, lines that are already in an order are not updated here; they need an amendment.
+  // If a salary round was reopened, skip the officials whose increase is already in an order. Their figures can be
+  // changed only by an amendment.
   const counts = (line: SalaryLineWithNames) => round.state !== 'open' || line.state === 'open'
   const added = []
   const changed: {line: SalaryLineWithNames; next: ReturnType<typeof deriveLineColumns> & {recorded: string}}[] = []

@@ -42,8 +42,8 @@ export function assertSalaryRoundOpen({state}: SalaryRoundTable): void {
 }
 
 /**
- * Creates a salary round and freezes its payroll. The lateness limit, the committee and its screening are copied from
- * the appraisal round.
+ * Creates a round of salary increases and takes a snapshot of the payroll. Three things are copied from the matching
+ * appraisal round: the allowed number of late arrivals, the screening committee, and that committee's opinion.
  */
 export async function beginSalaryRound(
   tx: Tx,
@@ -96,7 +96,10 @@ export async function refreshLinesFromRecords(tx: Tx, deps: Deps, id: string): P
 
 const emptyPoolTerms = {reservePercent: 0, rates: '{}'}
 
-/** Adds people to a locked round, each in the pool of his department. */
+/**
+ * Adds officials to a salary round that the caller has locked. Each official goes into their department's budget pool,
+ * which is created if it is missing.
+ */
 export async function addSalaryLines(tx: Tx, id: string, added: RoundChanges['added']): Promise<void> {
   const poolIds = new Map((await listRoundPools(tx.db, id)).map((pool) => [pool.name, pool.id]))
   for (const name of new Set(added.map(({pool}) => pool)))
@@ -151,8 +154,9 @@ export async function recordScreening(tx: Tx, deps: Deps, id: string, input: Scr
 }
 
 /**
- * Returns the hash of the figures that the committee screened. It is null if no percentages were set, because the
- * committee then saw only scores; the first draft of the orders sets the hash instead.
+ * Returns a hash of the salary round's figures as the screening committee reviewed them. Returns null if no increase
+ * percentages are set yet, because the committee then saw only scores. In that case, the hash is stored when the orders
+ * are first drafted.
  */
 async function hashScreenedFigures(tx: Tx, deps: Deps, round: SalaryRoundTable, screenedOn: Day | null) {
   if (round.state !== 'open') return round.screenedFigures
@@ -172,7 +176,8 @@ export const syncSalaryScreening = (deps: Deps) => async (tx: Tx, events: readon
     if (!main || !ids.includes(main.id)) continue
     const round = await salaryRoundEntity.locked(tx, id, null)
     const next = {screenedOn: main.screenedOn ?? null, screening: main.screening ?? null}
-    // Drafted orders cite their screening, so it can be corrected but not removed.
+    // Salary orders cite the screening committee's review. Once the orders are drafted, the review's details can still
+    // be corrected, but not cleared.
     if (!hasChangedFields(round, next) || (!next.screenedOn && round.state !== 'open')) continue
     const screenedFigures = await hashScreenedFigures(tx, deps, round, next.screenedOn)
     await salaryRoundEntity.change(tx, round, {...next, screenedFigures}, 'screened')

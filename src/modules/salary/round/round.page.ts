@@ -34,8 +34,8 @@ function currentStage({round, totals, orders, unsent, isScreeningStale}: SalaryR
 }
 
 /**
- * Returns the path of the page where an open question can be answered for many officials at once, or null if there is
- * none.
+ * Returns the path of the page where one kind of missing data, such as scores or leave totals, can be entered for many
+ * officials at once. `reason` names what is missing. Returns null if there is no such page.
  */
 function bulkAnswerPath(reason: string, {round, appraisal}: SalaryRoundDetails): string | null {
   if (['isHere', 'penaltyAboveProbation', 'criminalSentence'].includes(reason))

@@ -133,9 +133,9 @@ export const listFirstUnissuedOrderPerStatus = (db: Reader, roundId: string) =>
     .execute()
 
 /**
- * Counts the audit trail events since a round began, as a change stamp: every write records an event. Events of
- * approval requests and orders are ignored, because these change no record until an order is applied, which records
- * events on the personnel files.
+ * Counts the audit events since a salary round was created. Every write logs an event, so an unchanged count means
+ * unchanged data. Events on approval requests and orders are not counted. They affect no other record until an order is
+ * applied, and that logs events on the personnel files.
  */
 export async function countEventsSinceRoundBegan(db: Reader, {id}: SalaryRoundTable): Promise<number> {
   const {count} = await db

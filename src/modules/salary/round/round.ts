@@ -36,7 +36,10 @@ export const salaryRoundDates = (round: RoundKey) => ({
   paidUntil: addDays(addMonths(round.effectiveOn, 6), -1),
 })
 
-/** The rounds of the last two years whose payroll day has come, the latest first. */
+/**
+ * Lists the salary rounds of the last two years that can be started, latest first. A round can start on its payroll
+ * cut-off date, one month before the increase takes effect.
+ */
 export function listStartableSalaryRounds(today: Day): RoundKey[] {
   const year = yearOf(today)
   return [year, year - 1, year - 2]

@@ -1,4 +1,5 @@
-// The letters of a round are owed once for its first orders, and again for each later order, such as an amendment.
+// Officials must be told the result of a salary round by letter. This duty arises when the round's first orders are
+// issued, and again for each later order, such as an amendment.
 import {translator} from '#core'
 import type {Occurrence} from '#core/rules'
 import type {Day} from '#thai'
@@ -14,7 +15,8 @@ export function listSalaryLetterObligations(letters: readonly IssuedLetter[], on
   const nextLetter = new Map<string, Day | null>()
   const sendingDates = new Map<Day | null, (Day | null)[]>()
   for (const {officialId, orderedOn, letterSentOn} of letters.toReversed()) {
-    // If a result was amended before its letter went out, the letter of the amendment notifies the official.
+    // A salary result may be amended before its notification letter is sent. The official is then notified by the
+    // letter about the amendment, so use that letter's date.
     const sentOn = letterSentOn ?? nextLetter.get(officialId) ?? null
     nextLetter.set(officialId, sentOn)
     sendingDates.getOrInsert(orderedOn, []).push(sentOn)

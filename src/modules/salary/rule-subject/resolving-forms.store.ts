@@ -1,4 +1,4 @@
-// Finds the forms that resolve the results of the salary rules.
+// Finds the form in which a user can fix a breach of a compliance rule on salary increases.
 
 import {can} from '#core'
 import type {FormToFixBreach, FormToFixBreachContext} from '#core/rules'
@@ -53,9 +53,9 @@ export async function findFormToFixSalaryLineBreach(
 }
 
 /**
- * Finds the form that resolves an exceeded budget. It amends the highest increase in the latest order of the pool that
- * spends the largest share of its payroll. Only an amendment or addition can exceed the budget, so that order is
- * usually the cause.
+ * Finds the form for fixing a salary round that is over budget. It takes the budget pool that spends the largest share
+ * of its payroll, and links to amending the highest increase in that pool's latest order. That order is usually the
+ * cause, because only a later amendment or addition can exceed the budget.
  */
 async function budgetForm(
   round: SalaryRoundTable,
@@ -98,8 +98,9 @@ export async function findFormToFixSalaryRoundBreach(
   const {main} = await loadAppraisalRoundsEndingOn(deps.db, round.unitId, round.staffKind, salaryRoundDates(round).to)
   const appraisal = main?.toldOn && !main.destroyedOn ? main : undefined
   if (appraisal && !appraisal.namesPublishedOn) return `${appraisal.href}/honours`
-  // The results were published late. If letters are still unsent, link to the letters form. Otherwise link to the form
-  // that corrects whichever was published last: the percentages or the names of the top-rated officials.
+  // The salary results were published late. While notification letters are unsent, link to the form for those. After
+  // that, link to the form that corrects the later of two publications: the increase percentages, or the names of the
+  // top-rated officials.
   if (!context.isPast) return letters
   return appraisal?.namesPublishedOn && appraisal.namesPublishedOn > round.publishedOn
     ? `${appraisal.href}/honours`
@@ -132,7 +133,8 @@ export async function findFormToFixSalaryOrderBreach(
     if (orderId) return findNextOrderIssuingForm(orderId, context)
   }
   if (round.state !== 'open') return `${roundPath(round.id)}/reopening`
-  // Before the screening, the round's page lists the open questions with their forms.
+  // If the screening committee has not yet reviewed the salary round, link to the round's page. That page lists the
+  // unresolved questions and the forms that answer them.
   return round.screenedOn ? `${roundPath(round.id)}/orders` : `${roundPath(round.id)}#next`
 }
 

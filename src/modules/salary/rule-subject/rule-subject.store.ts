@@ -49,7 +49,8 @@ function lineFacts(line: SalaryLineWithNames, round: SalaryRoundTable, bases: Sa
   // of the forms is used.
   for (const {figure, recorded} of now.leaveContradictions ?? []) if (figure !== 'daysAway') now[figure] = recorded
   const {base, ceiling} = line
-  // A draft may build on the amendment of an earlier round, which is not in the personnel file yet.
+  // Until the increase is ordered, use the starting salary stored on the line instead of the personnel file's. It may
+  // include an amendment to an earlier salary round that has not reached the file yet.
   const salary = line.state === 'ordered' ? (now.salary ?? line.salary) : line.salary
   const {percent, raised, specialPay} = toIncreaseAmounts(line)
   const after = line.salary === null ? null : line.salary + raised
@@ -70,8 +71,9 @@ function lineFacts(line: SalaryLineWithNames, round: SalaryRoundTable, bases: Sa
 }
 
 /**
- * Replaces the records that were frozen for the order with the current records. A pass over all lines rereads only
- * drafts and the lines that the job `salary.recheck` has flagged, because that job has compared all the others.
+ * Replaces each salary line's snapshot of the official's records with current data, in memory. When all lines are being
+ * checked, only drafts and lines flagged by the `salary.recheck` job are reloaded. That job has already found the
+ * others unchanged.
  */
 async function refreshRecords(
   db: Reader,
@@ -96,7 +98,8 @@ export async function loadLineRuleRecords(
   if (rounds.length === 0) return []
   const idsOfRounds = rounds.map(({id}) => id)
   const query = selectLinesWithNames(db)
-    // The index on `roundId` is avoided, because with it every batch would read and sort all lines of the rounds.
+    // Keep the database from using the index on `roundId`. With that index, it would read and sort all salary lines of
+    // these rounds again for every batch.
     .where(({eb, and}) =>
       withoutIndex(and([eb('roundId', 'in', idsOfRounds), eb('salaryLine.state', 'in', ['drafted', 'ordered'])])),
     )
@@ -117,7 +120,8 @@ export async function loadLineRuleRecords(
   return lines.flatMap((line) => {
     const round = rounds.find(({id}) => id === line.roundId)
     if (!round) return []
-    // an amendment may take somebody out of the round
+    // An amendment can remove an official from the salary round. Their line is then checked as an increase of zero
+    // percent.
     const facts = belongsInProvincialSalaryOrder(line) ? lineFacts(line, round, tables.get(round.id)) : {percent: 0}
     // The province is responsible for ordering the increase, wherever the official works.
     const owedBy = {unitId: round.unitId}
@@ -139,13 +143,14 @@ export async function loadRoundRuleRecords(
   const records: RuleRecord[] = []
   for (const round of rounds) {
     const pools = await listSalaryPoolsWithTotals(db, round.id, await loadSalaryLaw(deps, db, round))
-    // each pool has a budget of its own, so the round is judged by the one that uses most
+    // Calculate the percentage of payroll that each budget pool spends on increases. Every pool must stay within its
+    // own budget, so the rule checks the highest percentage.
     const used = pools.map(({totals: {used, payroll}}) => (payroll === 0 ? 0 : Math.ceil((used * 1e6) / payroll) / 1e4))
     const {main} = await loadAppraisalRoundsEndingOn(db, round.unitId, round.staffKind, salaryRoundDates(round).to)
     const {publishedOn} = round
-    // The names of top-rated officials are normally published from the appraisal round. If that round has no results,
-    // they are published with the salary percentages, so that date is used. It is also used if the appraisal round was
-    // destroyed and its date is lost.
+    // The date on which the names of the top-rated officials were published. It normally comes from the appraisal
+    // round. If that round has no results, the names were published with the salary percentages, so use the salary
+    // round's date. Do the same if the appraisal round has been destroyed.
     const namesOn = main?.toldOn && !main.destroyedOn ? main.namesPublishedOn : publishedOn
     const facts = {
       effectiveOn: round.effectiveOn,
@@ -165,7 +170,10 @@ export async function loadRoundRuleRecords(
 const subjectIdsOfEvents = (events: readonly RecordedEvent[], types: readonly string[]) =>
   events.filter(({type}) => types.some((each) => type === `salary.${each}`)).map(({subjectId}) => subjectId)
 
-/** Finds the lines whose orders or source records these events may have changed. */
+/**
+ * Finds the IDs of the salary lines (one official's increase each) that need a new compliance check after these events.
+ * A line is affected if its order or the official's records may have changed.
+ */
 export async function findAffectedLineIds(
   db: Reader,
   staffKind: string,

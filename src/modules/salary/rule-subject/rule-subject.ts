@@ -22,8 +22,8 @@ const hundredths = (value: unknown) => Math.round(Number(value) * 100)
 const fact = {from: 'fact', type: 'number'} as const
 
 /**
- * Builds a rule term that calculates one part of an increase. The rules use baht, so amounts are converted to and from
- * satang.
+ * Defines a calculated value (term) for the compliance rules: one part of a salary increase, such as the raise or the
+ * special pay. Rules work in baht and the calculation in satang, so amounts are converted both ways.
  */
 const partOfIncrease = (
   part: keyof Increase,

@@ -7,8 +7,8 @@ import {buildNormalisedSearchText} from '#thai'
 import type {SalaryTableTable} from '../tables.ts'
 
 /**
- * The bases and ceiling of one level. A row with `below` applies only to the position `titles` that it lists, and only
- * to salaries under `below`.
+ * The salary table's row for one position level: the base amounts for calculating increases, and the maximum salary. If
+ * `below` is set, the row applies only to the positions in `titles`, and only to salaries under that amount.
  */
 type LevelRow = {
   type: string

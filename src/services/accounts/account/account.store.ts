@@ -85,8 +85,8 @@ function buildSearchQuery(db: Reader, ability: Ability, {q, state, role}: Accoun
 }
 
 /**
- * Whether an open account that is not in `others` holds one of the roles on `day`. With `used`, only accounts that have
- * signed in count.
+ * Whether any active account holds one of the roles on `day`, ignoring the account IDs in `others`. If `used` is true,
+ * accounts that have never signed in are ignored too.
  */
 export async function hasOtherRoleHolder(
   db: Reader,

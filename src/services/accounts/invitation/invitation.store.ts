@@ -1,5 +1,5 @@
-// Queries for which officials in the personnel register have an account. They read the published tables of officials
-// and units.
+// Queries that find which officials have a user account. They read the tables of officials and units, which the
+// personnel module shares with other modules.
 import {sql} from 'kysely'
 import {type Caller, cachedRows, type Reader, visible} from '#core'
 import {pluckIds} from '#lib'
@@ -95,7 +95,8 @@ export async function countInviteesByOffice(
   offices: InvitationOffice[],
 ): Promise<OfficeInviteeCounts[]> {
   const {db, caller} = inviter
-  // The cached counts include the caller, so that users can share them. The caller's own row is subtracted afterwards.
+  // Users cannot invite themselves, but the query still counts the current user so that its cached result can be shared
+  // between users. The current user is subtracted afterwards.
   const counts = selectOfficialsInScope(
     await rewindToLastLinkExpiry(inviter),
     offices.flatMap(({unitIds}) => unitIds),

@@ -97,7 +97,8 @@ export async function getAccountRecoveryApprovalRequirement(
   accountId: string,
   override: ConfirmationOverride,
 ): Promise<Pick<AccountLinkTable, 'awaitsSecond' | 'confirmRole' | 'waived'>> {
-  // Future and unconfirmed roles count too, because whoever sets the password today will later hold them.
+  // The account's roles decide whether a password reset needs a second person's confirmation. Include future and
+  // unconfirmed roles, because whoever sets the password today will gain those roles later.
   const roles = await listUnexpiredRoles(tx.db, accountId, tx.today)
   const {needed, confirmRole} = getPasswordResetApprovalRule(roles)
   if (!needed) return {awaitsSecond: 0, confirmRole: null, waived: null}
@@ -106,7 +107,8 @@ export async function getAccountRecoveryApprovalRequirement(
   const hasUsual =
     (await hasAvailableSecondApprover(tx, overseerRoles, accountId)) ||
     (confirmRole !== null && (await hasPeerWith(confirmRole)))
-  // If no usual confirmer exists, as for the only oversight officer, an HR officer may confirm.
+  // A password link normally needs confirmation by an oversight officer or a peer of the account's owner. If there is
+  // none, for example when the link is for the only oversight officer, an HR officer may confirm it.
   const byOfficer =
     !hasUsual && roles.some((role) => grantConfirmerRoles.includes(role)) && (await hasPeerWith('hr-officer'))
   return {

@@ -39,7 +39,11 @@ const newFactor = (
   ...{id: newId(), accountId, createdAt: now, ...input},
 })
 
-/** Registers the app that shows this code, in place of any earlier one. @throws Refusal invalid at `code` */
+/**
+ * Sets up an authenticator app for the account, replacing any earlier app. `code` is the code that the new app
+ * currently shows.
+ * @throws Refusal invalid at `code`
+ */
 export async function addAuthenticatorApp(
   tx: Tx,
   keys: Keys,

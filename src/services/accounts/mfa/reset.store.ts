@@ -54,7 +54,10 @@ export async function loadFactorReset(db: Reader, ability: Ability, id: string, 
   return requireAccountRecoveryInScope(db, ability, reset, today)
 }
 
-/** Resets that the owner has not seen yet, or first saw within `shownDays`. */
+/**
+ * Lists an account's completed two-factor resets that should be shown to its owner. A reset stays listed until
+ * `shownDays` after the owner first saw it.
+ */
 export function listRecentFactorResets(db: Reader, accountId: string, now: string): Promise<FactorReset[]> {
   const since = addMs(now, -shownDays * dayMs)
   return resets(db)

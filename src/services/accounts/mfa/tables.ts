@@ -13,7 +13,10 @@ export type AccountFactor = {
   /** A `recovery` code is removed when it is used. */
   kind: 'app' | 'passkey' | 'recovery'
   name: string | null
-  /** For an app: its key, and the 30-second step of the last accepted code. */
+  /**
+   * Used only for authenticator apps. `secretSealed` is the encrypted shared key. `lastStep` is the number of the
+   * 30-second time window in which the last accepted code was valid.
+   */
   secretSealed: string | null
   lastStep: number | null
   /** The hash of a recovery code, or of a passkey's id. */
@@ -25,7 +28,8 @@ export type AccountFactor = {
 }
 
 /**
- * A second-factor reset. It has the columns of a password setup link, because both are confirmed under the same rules.
- * `usedAt` is when the reset took effect, and `seenAt` is when the owner next signed in.
+ * A request to reset an account's two-factor authentication. It reuses the columns of a password setup link, because
+ * both follow the same rules for confirmation. `usedAt` is when the reset took effect, and `seenAt` is when the owner
+ * next signed in.
  */
 export type FactorReset = Omit<AccountLinkTable, 'tokenHash'> & {reason: string; seenAt: string | null}

@@ -22,7 +22,7 @@ export function splitNameAndPositionNumber(written: string): {name: string; posi
 const maxIndexedNames = 20
 const maxBuckets = 5000
 
-/** The search index of the register. The personnel module writes it. */
+/** The trigram index for finding officials by name. It is kept up to date by the personnel module. */
 export const officialSearchIndex = createBucketIndex('officialTrigram')
 
 /**

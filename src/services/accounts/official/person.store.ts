@@ -1,5 +1,5 @@
-// Reads the names of the officials and units to which an account or role grant can be linked. No other data is read
-// from their published tables.
+// Looks up the officials and units that an account or role grant can be linked to. It reads only the details that
+// identify them, such as names, from the personnel module's tables.
 
 import {sql} from 'kysely'
 import {cachedQuery, columnMatchesSearch, type Reader, readInBatches} from '#core'

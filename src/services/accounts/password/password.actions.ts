@@ -72,8 +72,8 @@ export async function changePassword(deps: Deps, caller: Caller, change: Passwor
   const right = await verifyPassword(await findPasswordHash(deps.db, accountId), oldPassword)
   const passwordHash = right ? await hashPassword(password) : null
   await transact(deps, caller, async (tx) => {
-    // A wrong old password is reported only after the duplicate-submission check. If the form is sent twice, the first
-    // request has already changed the password.
+    // Throw inside the transaction, which first checks for a duplicate submission. If the form is sent twice, the first
+    // request changes the password. The second must then be reported as a duplicate, not as a wrong old password.
     if (passwordHash === null) throw invalidField('oldPassword', 'identity.password.oldWrong')
     const account = await accountById(tx.db, accountId)
     tx.require('settle', 'Account', {...account})

@@ -38,7 +38,8 @@ const role: ResponsibilityKind = {
     const all = (await grantsOfAccount(db, {accountId})).filter(
       ({role, fromDay, toDay}) => !isSingleRecordRole(role) && fromDay < day && (toDay ?? day) >= day,
     )
-    // Roles are revoked automatically when an official leaves, but they still need a successor.
+    // Include roles that are already revoked and still vacant. An official's roles are revoked automatically on
+    // leaving, but must still be handed over to a successor.
     const lost = all.filter((each) => grantState(each, day) === 'revoked' && getGrantEndDate(each)! >= each.fromDay)
     const vacant = lost.length > 0 ? pluckIds(await listVacantRoles(db, clock)) : []
     const grants = all.filter((each) => each.revokedAt === null || (lost.includes(each) && vacant.includes(each.id)))

@@ -42,8 +42,8 @@ import {
 } from './role-grant.ts'
 
 /**
- * Options for granting a role. With `inBatch`, the calling code raises one combined alert for all roles that need no
- * second person.
+ * Options for granting a role. A grant that takes effect without a second person's confirmation normally raises an
+ * alert. Set `inBatch` if the caller will raise one combined alert for several such grants instead.
  */
 type GrantOptions = ConfirmationOverride & {inBatch?: boolean}
 
@@ -153,7 +153,10 @@ type RoleAndScope = Pick<NewGrant, 'role' | 'scopeKind' | 'scopeId'>
 export const hasSameRoleAndScope = (grant: RoleAndScope, {role, scopeKind, scopeId}: RoleAndScope): boolean =>
   grant.role === role && grant.scopeKind === scopeKind && grant.scopeId === scopeId
 
-/** Ends all of an account's grants over one record, from now on. */
+/**
+ * Revokes, with immediate effect, all of an account's grants of one role for one record. `over` identifies the role and
+ * the record.
+ */
 export async function endRecordScopedGrants(
   tx: Tx,
   accountId: string,
@@ -297,8 +300,8 @@ export async function undoGrantHandover(tx: Tx, {id, to, day, reason}: Responsib
   const {accountId, role, scopeKind, scopeId} = grant
   const alike = async (of: string) =>
     (await lockUnrevokedGrants(tx.db, of)).filter((other) => hasSameRoleAndScope(other, grant))
-  // Find the handover's event in the audit trail, which is the only place that still has the role's original end date.
-  // The event also has the reason text, by which the roles granted to the successor are recognised.
+  // The handover shortened this role grant, so only its audit event still holds the original end date. The event also
+  // holds the handover's reason. The successor's grants have the same reason, which is how they are found below.
   const history = await loadRecordEvents(tx.db, 'RoleGrant', id)
   const cut = history.findLast(({payload}) => payload?.after?.toDay === addDays(day, -1))?.payload
   if (!cut) throw conflict('refusal.changed')
@@ -358,8 +361,9 @@ export async function revokeGrantsForEndedDuty(
 }
 
 /**
- * Ends an account's password setup links before a role or mandate is restored. Returns false if a link was used after
- * `sinceEventId`, because the account may then have changed owner without a second person's confirmation.
+ * Revokes an account's password setup links before a role or signing authority is given back to it. Returns false if
+ * such a link was used after the event `sinceEventId`. Someone else may then have taken over the account without a
+ * second person's confirmation.
  */
 export async function secureAccountBeforeRoleRestore(
   tx: Tx,
@@ -371,7 +375,10 @@ export async function secureAccountBeforeRoleRestore(
   return true
 }
 
-/** Restores a role that `revokeGrantsForEndedDuty` revoked, unless the account may have changed owner since. */
+/**
+ * Gives an account back a role that `revokeGrantsForEndedDuty` revoked. Does nothing if a link to set the password was
+ * used since then, because someone else may now control the account.
+ */
 export async function restoreRevokedGrant(tx: Tx, grant: RoleGrantTable, revocationId: string): Promise<void> {
   if (!(await secureAccountBeforeRoleRestore(tx, grant.accountId, revocationId))) return
   const alert = await buildAccountAlert(tx, grant.accountId, 'identity.alert.restored', roleMessageValues(grant))

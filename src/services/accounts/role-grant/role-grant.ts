@@ -43,7 +43,10 @@ export const confirmingRoles = ['governor', 'head-of-office'] as const satisfies
 /** The HR roles that maintain the office's orders and its personnel register. */
 export const provincialHrRoles = ['hr-head', 'hr-officer'] as const satisfies Role[]
 
-/** The roles that are notified when a role grant is confirmed from a signed order. */
+/**
+ * A new role can be confirmed by recording a signed paper order instead of approving it on screen. Users with these
+ * roles are notified when that happens.
+ */
 export const rolesNotifiedOfGrantByOrder = [...confirmingRoles, 'front-office'] as const satisfies Role[]
 
 /**

@@ -35,8 +35,8 @@ export async function listDuplicateHolderWarnings(db: Reader, term: Term): Promi
 }
 
 /**
- * Lists a task for each head role that two accounts hold at once. The task links to the earlier holder's grant, which
- * usually lacks an end date.
+ * Lists a task wherever two accounts hold the same head role for overlapping dates. The task links to the earlier
+ * holder's role assignment, because the usual cause is that it has no end date.
  */
 export const duplicateHolderTasks: ReadTasks = async ({db, clock}) => {
   const grants = (await listGrantsForRoles(db, {roles: headRoles})).filter(

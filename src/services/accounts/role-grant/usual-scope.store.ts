@@ -5,7 +5,10 @@ import type {Message} from '#lib'
 import type {Day} from '#thai'
 import {grantableRoles} from './role-grant.ts'
 
-/** These roles are held over the holder's own agency, or over a part of it. */
+/**
+ * The roles that are normally granted only for the user's own agency, or a part of it, rather than for the whole
+ * province.
+ */
 const agencyRoles: readonly Role[] = [
   'unit-head',
   'agency-hr-clerk',
@@ -21,8 +24,9 @@ function getUsualScope(role: Role) {
 }
 
 /**
- * Returns, for each role, the `unitId` to prefill when the role is selected. The value is empty if there is no
- * proposal, so that the province does not remain in the field from a previously selected role.
+ * Returns, for each role, the `unitId` that the grant form prefills when the role is selected. A role with no suggested
+ * unit gets an empty value. That clears the field, which could otherwise still hold the province from the previously
+ * selected role.
  */
 export async function proposeRoleScopes(db: Reader, officialId: string | null, today: Day) {
   const all = await db.selectFrom('unit').select(['id', 'kind', 'parentId', 'provinceId', 'closedOn']).execute()
@@ -48,7 +52,10 @@ export async function proposeRoleScopes(db: Reader, officialId: string | null, t
   ])
 }
 
-/** A warning if the role is not usually held over this kind of unit. It says what the holder would miss or gain. */
+/**
+ * Warns if a role is granted for an unusual kind of unit, such as an agency role for the whole province. The warning
+ * says what access the holder would lack or gain.
+ */
 export async function listUnusualScopeWarnings(db: Reader, role: Role, unitId: string | null): Promise<Message[]> {
   const usual = getUsualScope(role)
   const unit = usual && unitId ? await rowById(db, 'unit', unitId) : null

@@ -53,9 +53,9 @@ export function confirmationRoutes(router: Routes, deps: Deps): void {
     version: ({version}) => version,
     view: 'accounts/role-grant/reason',
     model(link, shown, ctx) {
-      // The permission is checked here and not in `load`, which also runs for POST. A user loses this permission once
-      // someone has approved or rejected the password setup link. A form submitted after that should get the error
-      // 'already decided' instead of 'forbidden'.
+      // Check the permission only when showing the form, not in `load`, which also runs on submission. The user loses
+      // this permission as soon as someone approves or rejects the password setup link. A late submission should then
+      // fail with 'already decided' instead of 'forbidden'.
       assertCanConfirmLink(ctx, link)
       const t = translatorFor(ctx)
       const back = `/accounts/links/${link.id}`

@@ -31,8 +31,8 @@ export async function listAccountPrivileges(db: Reader, accountIds: string[], da
 }
 
 /**
- * Filters recoveries (password setup links or second-factor resets) to the accounts whose privileged roles and mandates
- * all lie within the confirmer's scope.
+ * Keeps only the account recoveries (password setup links or second-factor resets) that this user may confirm. The
+ * user's authority must cover every privileged role and mandate of the account being recovered.
  */
 export async function filterAccountRecoveriesInScope<Row extends Recovery>(
   db: Reader,
@@ -43,15 +43,17 @@ export async function filterAccountRecoveriesInScope<Row extends Recovery>(
   if (rows.length === 0 || can(ability, 'recover', 'RoleGrant', {})) return rows
   const accountIds = rows.map(({accountId}) => accountId)
   const powers = Map.groupBy(await listAccountPrivileges(db, accountIds, day), ({accountId}) => accountId)
-  // An account with no privileged role or mandate left is excluded, because it has no peer who could confirm.
+  // A colleague may confirm an account's recovery only if their permission covers every privileged role and mandate of
+  // that account. An account that no longer has any is filtered out, because nobody counts as its peer.
   return rows.filter(({accountId}) =>
     powers.get(accountId)?.every((power) => can(ability, 'recover', 'RoleGrant', power)),
   )
 }
 
 /**
- * Returns the recovery (a password setup link or second-factor reset) if it lies within the confirmer's scope.
- * @throws Refusal not-found; forbidden for an administrator, who may know of every recovery
+ * Returns an account recovery (a password setup link or two-factor reset) if the user may confirm recoveries for all of
+ * that account's roles.
+ * @throws Refusal not-found otherwise; an administrator gets forbidden instead, because no recovery is secret from them
  */
 export async function requireAccountRecoveryInScope<Row extends Recovery>(
   db: Reader,

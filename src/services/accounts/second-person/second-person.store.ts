@@ -35,7 +35,7 @@ export async function listUnexpiredRoles(db: Writer, accountId: string, day: str
   return [...grants, ...mandates].map(({role}) => role)
 }
 
-/** Whether somebody set the account's password by a link after an event. */
+/** Whether a password setup link for this account was used after the audit trail event `eventId`. */
 export const wasPasswordLinkUsedAfter = async (db: Reader, accountId: string, eventId: string): Promise<boolean> =>
   !!(await db
     .selectFrom('event')

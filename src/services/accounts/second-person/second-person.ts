@@ -31,8 +31,9 @@ export const hasAvailableSecondApprover = (
 ): Promise<boolean> => hasOtherRoleHolder(tx.db, roles, [accountId, tx.actor.accountId], tx.today, {used: true})
 
 /**
- * Decides whether a change awaits a second person or confirmation is waived. It is waived during initial setup if no
- * one could confirm. Later only the server console can waive it, so that no office is locked out.
+ * Decides whether an account change must be confirmed by a second person. During initial setup, confirmation is skipped
+ * if nobody could give it. After that, only the server console can skip it, which keeps an office from being locked
+ * out.
  */
 export async function decideConfirmationRequirement(
   tx: Tx,
@@ -82,19 +83,19 @@ export function assertHumanActor(tx: Tx): void {
 }
 
 /**
- * Whether the user may reject a role assignment. Besides pending assignments, this covers those that took effect
- * without a second person's approval, because the account might be a test account.
+ * Whether the user may reject a role grant. A pending grant can be rejected. So can one that took effect without a
+ * second person's approval, because nobody has verified the account and it might be a test account.
  */
 export const canRefuseGrant = async (db: Reader, ability: Ability, grant: RoleGrantTable): Promise<boolean> =>
   can(ability, 'confirm', 'RoleGrant', grant) ||
   (can(ability, 'refuse', 'RoleGrant', grant) && (await hasUnverifiedRoleGrant(db, grant.accountId)))
 
 /**
- * Checks that the current user may give a second person's approval. If nobody ever verified the user's own role, the
- * account might really be the administrator's, who could then approve their own changes. Such an account may approve
- * only if there is no alternative: it is the only head of HR or chief auditor, or no one in those roles has signed in
- * yet.
- * @returns the alert to raise when an unverified account approves
+ * Checks that the current user may act as the second approver of an account change. If no one ever verified this user's
+ * role, the administrator might control the account and be approving their own change. Such a user may therefore
+ * approve only as a last resort: as the only head of HR or chief auditor, or before anyone in those roles has signed
+ * in.
+ * @returns the alert to raise when an unverified user approves
  * @throws Refusal conflict
  */
 export async function checkSecondApproverEligibility(

@@ -1,5 +1,6 @@
-// Recognises a browser that has signed in before. Its cookie holds a mark: a device id with a signature over the
-// account and its password hash. Nothing is stored on the server, and a new password invalidates all marks.
+// Recognises a browser from which an account has signed in before. The browser's cookie holds a device ID, signed
+// together with the account's ID and password hash. Nothing is stored on the server, and changing the password
+// invalidates these signatures.
 import {randomBytes} from 'node:crypto'
 import {blindIndex, type Keys} from '#lib'
 

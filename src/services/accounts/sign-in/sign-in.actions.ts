@@ -27,7 +27,10 @@ export const tooManyAttemptsRefusal = (seconds: number) =>
     {seconds},
   )
 
-/** The key under which failures are counted; `text` is stored only as a keyed hash. */
+/**
+ * Builds the key under which failed sign-ins are counted for the rate limit named `what`. `text` identifies whose
+ * failures are counted, and is stored only as a keyed hash.
+ */
 export const buildRateLimitKey = (
   deps: Pick<Deps, 'keys'>,
   what: keyof typeof signInRateLimits,

@@ -44,7 +44,10 @@ export const signInRateLimits = {
   address: {free: 50, first: 5, most: 60, forgotten: 3600},
   /** The counter per account. It never causes a wait, and serves only to detect that the account is under attack. */
   account: {free: Number.POSITIVE_INFINITY, first: 0, most: 0, forgotten: secondsPerDay},
-  /** The limit for the setup code, the old password during a password change, and second-factor codes. */
+  /**
+   * The rate limit for wrong entries of a setup code, a second-factor code, or the old password during a password
+   * change.
+   */
   code: {free: 5, first: 5, most: 300, forgotten: secondsPerDay},
 } as const satisfies Record<string, BackoffPolicy>
 

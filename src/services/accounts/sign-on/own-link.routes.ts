@@ -21,8 +21,8 @@ const path = '/account/sign-on'
 const action = `${path}/removal`
 
 export function linkedIdentityRoutes(router: Routes, deps: Deps): void {
-  // This route uses GET, because forms may not lead to another host. Nothing is linked until the user enters the
-  // password.
+  // Redirects to the identity provider, to link it to the user's account. This is a GET route because a form submission
+  // is not allowed to lead to another host. Nothing is linked until the user enters the password.
   router.get(path, async (ctx) => {
     const {id} = requireSignedInAccount(ctx)
     const provider = signOnProvider(deps.config)

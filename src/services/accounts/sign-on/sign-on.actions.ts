@@ -78,8 +78,8 @@ export async function matchIdentityToAccount(
 }
 
 /**
- * Builds the match for a signed-in user who links their own account. The password is always required, because the
- * session may have been left unattended or opened by a national ID alone.
+ * Prepares to link a single sign-on identity to the signed-in user's own account. The user must always re-enter their
+ * password. The session may have been left unattended, or started by matching a national ID alone.
  * @throws Refusal conflict if the identity belongs to another account
  */
 export async function matchIdentityToOwnAccount(
@@ -102,7 +102,10 @@ async function findByNationalIdOrEmail({db, keys}: Deps, {nationalId, email}: Pr
   return byMail ? {accountId: byMail, foundBy: 'email' as const} : null
 }
 
-/** The official in service who has this person's national id and no account yet. */
+/**
+ * Finds the official for whom single sign-on may create an account. The official must have the national ID that the
+ * provider reported, be in service and have no account yet.
+ */
 export const findOfficialToProvision = async ({db, keys}: Deps, {nationalId}: ProviderIdentity) =>
   nationalId === null
     ? undefined
@@ -216,15 +219,16 @@ export async function unlinkIdentity(tx: Tx, accountId: string): Promise<boolean
 export async function unlinkIdentitiesOnOwnerChange(tx: Tx, events: readonly RecordedEvent[]): Promise<void> {
   for (const {type, subjectId} of events) {
     if (!/^identity\.account\.(link-used|tied)$/.test(type) || !(await unlinkIdentity(tx, subjectId))) continue
-    // Using a one-time link has already ended the old sessions and opened the owner's new one.
+    // End the account's sessions only after a `tied` event. After `link-used`, the password setup link has already
+    // ended the old sessions, and the owner's new session must stay open.
     if (type.endsWith('tied')) await endAccountSessions(tx.db, subjectId)
     await tx.flush()
   }
 }
 
 /**
- * Unlinks and signs out the accounts that were linked to the provider without their password and have now received a
- * role or mandate.
+ * An account can be linked to the single sign-on provider without its Mukda password being entered. If such an account
+ * has since received a role or mandate, this removes the link and ends its sessions.
  */
 export async function unlinkUnverifiedSignOnOfRoleHolders(tx: Tx): Promise<void> {
   for (const {accountId} of await listRoleHoldersLinkedWithoutPassword(tx.db)) {

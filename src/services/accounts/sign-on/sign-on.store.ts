@@ -16,7 +16,7 @@ export type SignOnLink = {
    */
   subjectHash: string | null
   foundBy: IdentityMatchMethod
-  /** 1 when the account's password was entered to make the link. */
+  /** 1 if the user entered the account's password when linking it to this single sign-on identity. */
   proven: number
   linkedAt: string
 }
@@ -54,7 +54,9 @@ export const hasSignOnLinkedWithoutPassword = async (db: Reader, accountId: stri
     .where('subjectHash', 'is not', null)
     .executeTakeFirst()) !== undefined
 
-/** Replaces the account's link at this provider. */
+/**
+ * Connects an account to an identity at a single sign-on provider, replacing its earlier connection to that provider.
+ */
 export async function replaceSignOnLink(db: Writer, link: SignOnLink): Promise<void> {
   const {accountId, issuerHash} = link
   await db.deleteFrom('signOnLink').where('accountId', '=', accountId).where('issuerHash', '=', issuerHash).execute()

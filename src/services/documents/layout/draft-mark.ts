@@ -19,7 +19,10 @@ export const hasSignatureLine = (main: DocumentElement): boolean => containsClas
 export const withDraftMark = (main: DocumentElement): DocumentElement =>
   hasOwnMark(main) ? main : insertPageMark(main, newElement('p', 'draft-mark', '(ร่าง)'))
 
-/** Inserts a mark on the document's first page, and at the start of every further letter in the document. */
+/**
+ * Inserts a label, such as 'draft', at the top of a document. If the document contains several letters, each one gets
+ * the label.
+ */
 export function insertPageMark(main: DocumentElement, mark: DocumentElement): DocumentElement {
   const first = childElements(main).find((part) => part.tag !== 'h1' && !hasClass(part, 'secrecy'))
   const children = childElements(main).flatMap((part) => {
@@ -31,7 +34,7 @@ export function insertPageMark(main: DocumentElement, mark: DocumentElement): Do
   return {...main, children}
 }
 
-/** Removes the mark that a template prints itself. */
+/** Removes the 'draft' label that a document's own template printed. */
 export const withoutDraftMark = (node: DocumentElement): DocumentElement => ({
   ...node,
   children: childElements(node)

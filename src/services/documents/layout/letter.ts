@@ -1,4 +1,5 @@
-// Writes the foot and the cited dates of a freshly rendered letter as the regulation on correspondence does.
+// Reformats a newly rendered letter to follow the regulation on official correspondence. This affects the footer and
+// the dates of documents that the letter cites.
 import {containsClass, type DocumentElement, type DocumentNode, hasClass, replaceElements} from '../elements.ts'
 
 /** Removes the era (พ.ศ.) from the dates of documents that a letter cites: ลงวันที่ 15 มกราคม 2570. */

@@ -3,8 +3,8 @@
 import {childElements, type DocumentElement, hasClass, newElement} from '../elements.ts'
 
 /**
- * The CSS classes that identify a separate document. An annex has none of them, so it continues its document's page
- * numbers.
+ * A page that contains one of these CSS classes starts a new document, so page numbering restarts there. An annex has
+ * none of them, and continues the numbering of the document before it.
  */
 const partsOfOwnDocument = ['garuda-room', 'memo', 'sheet-head', 'sign-foot']
 
@@ -17,7 +17,8 @@ const isOwnDocument = (parts: readonly DocumentElement[]): boolean =>
  * belongs to the first.
  */
 export function splitDocuments(main: DocumentElement): DocumentElement[][] {
-  // Documents printed together as a folder have no page numbers, so they are not split.
+  // Documents are split only so that each gets its own page numbers. A batch that is printed together has no page
+  // numbers, so it stays in one piece.
   if (hasClass(main, 'together')) return [childElements(main)]
   const pages: DocumentElement[][] = [[]]
   for (const part of childElements(main)) {
@@ -33,7 +34,10 @@ export function splitDocuments(main: DocumentElement): DocumentElement[][] {
   return documents
 }
 
-/** Wraps every second document, which lets `sheet-margins.page.css` restart the page numbers in a browser. */
+/**
+ * Makes a browser restart the page numbers for each document when several are printed together. Every second document
+ * is wrapped in a `div`, which `sheet-margins.page.css` relies on.
+ */
 export function restartPageNumbersPerDocument(main: DocumentElement): DocumentElement {
   const documents = splitDocuments(main)
   if (documents.length === 1) return main

@@ -14,12 +14,13 @@ function extractContent(node: DocumentNode): string {
     return childElements(node)
       .map((item, at) => `\n${node.tag === 'ol' ? `${at + 1}.` : '-'} ${extractContent(item).trim()}\n`)
       .join('')
-  // Earlier releases wrote line ends around elements.
+  // Ignore line breaks next to HTML tags, because documents stored by earlier releases have them.
   const parts = node.children.map((child) => (typeof child === 'string' ? child.replace(/^\n+|\n+$/g, '') : child))
   const whole = parts.map(extractContent).join('')
   const text = isHeaderDateElement(node) ? removeEraFromDate(whole) : whole
   if (['span', 'strong'].includes(node.tag)) return ` ${text} `
-  // An empty cell counts, because it decides the column of the next cell.
+  // Mark every table cell with `|`, even an empty one. Otherwise two tables with the same text in different columns
+  // would compare as equal.
   return ['td', 'th'].includes(node.tag) ? `\n|\n${text}` : `\n${text}\n`
 }
 

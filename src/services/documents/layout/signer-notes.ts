@@ -8,7 +8,7 @@ import {childElements, containsClass, type DocumentElement, hasClass, newElement
 export type DocumentNote = {
   text: string
   href: string | null
-  /** The note in Thai, if it is also printed for the signer. */
+  /** The Thai text to print on the document for its signer. Omit it if the note is only shown on screen. */
   forSigner?: string
 }
 
@@ -19,7 +19,10 @@ export const signerNote = (t: Translate, {key, values}: Message, href: string | 
   forSigner: translator('th')(key, values),
 })
 
-/** Leaves out the pages that follow the last signature, where a signer would not look for a warning. */
+/**
+ * Returns a document's parts without the annex pages after its last signature. Warnings are placed before those pages,
+ * because the signer would not look for them there.
+ */
 function withoutAnnexes(parts: DocumentElement[]): DocumentElement[] {
   const signed = parts.findLastIndex((part) => containsClass(part, 'sign-line'))
   const annex = parts.findIndex(
@@ -53,7 +56,7 @@ export function withWarningsForSigner(
   const children = childElements(main).flatMap((part) => {
     if (part !== last) return [part]
     if (!hasClass(part, 'sheet-wide')) return hasOwnPage ? [part, pageBreak, section] : [part, section]
-    // A landscape part ends its page by itself.
+    // No page break is needed after a landscape section, because whatever follows it starts on a new page anyway.
     return hasOwnPage ? [part, section] : [{...part, children: [...part.children, section]}]
   })
   return {...main, children}

@@ -39,8 +39,8 @@ export const withDefaultNumeralStyle = (main: DocumentElement, thaiDigits: boole
 })
 
 /**
- * Whether a sheet uses Thai digits by default. Drafts and editions from earlier releases store no default, and follow
- * the setting on `day`.
+ * Whether a document is printed with Thai digits by default. Drafts, and documents archived by older Mukda versions, do
+ * not store this choice. They use the setting that applied on `day`.
  */
 export async function defaultsToThaiDigits(db: Reader, main: DocumentElement, day: Day): Promise<boolean> {
   const stored = main.attributes['data-digits']
@@ -68,8 +68,8 @@ export async function prepareDocumentForOutput(
   const {'data-digits': _, ...attributes} = main.attributes
   const printable = replaceElements({...main, attributes}, (node) => {
     if (hasClass(node, 'emblem')) return src ? [{...node, attributes: {...node.attributes, src}}] : []
-    // Empty paragraphs are dropped. At a page break they would be kept with the signature instead of the last lines of
-    // text.
+    // Drop empty paragraphs. At a page break, the last lines of text should move to the new page with the signature. An
+    // empty paragraph would be moved in their place.
     if (hasClass(node, 'paper-text') && node.children.length === 0) return []
     return [{...node, children: node.children.map((each) => (typeof each === 'string' ? printableText(each) : each))}]
   })

@@ -56,9 +56,10 @@ export async function saveSignedOriginal(
 }
 
 /**
- * Stores the input of `originalFields` with a document's latest edition. Call it after `archiveIssuedDocument` and
- * after checking the permission. Pass `numbered` if the record does not store the number itself. An empty field keeps
- * the stored scan or changes.
+ * Attaches the scan of the signed original, and any note of the signer's handwritten changes, to a document's latest
+ * archived edition. Both come from `originalFields`, and an empty field keeps the stored value. Pass the registry
+ * number in `numbered` if the record does not store it. Call this after `archiveIssuedDocument` and after checking the
+ * permission.
  */
 export async function attachSignedOriginal(
   tx: Tx,

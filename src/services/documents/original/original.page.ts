@@ -64,8 +64,8 @@ export async function buildSignedOriginalNotes(
 }
 
 /**
- * Builds the notes on an edition's archived scan and signer's changes. A corrected edition without its own original
- * refers to the latest earlier edition that has one.
+ * Builds the notes that link to a document's signed scan and show the signer's handwritten changes. If the displayed
+ * edition is a correction that has neither, the notes come from the latest earlier edition that does.
  */
 async function archivedNotes(
   ctx: Ctx,

@@ -50,8 +50,9 @@ export function originalRoutes(router: Routes, deps: Deps): void {
       ...listPrintedDateMismatchWarnings(edition.row, signedOn),
     ],
     run(tx, {kind, subjectId, edition, original, scanRefusal}, input, {version, ctx}) {
-      // Keep the stored note of the signer's handwritten changes if its field was not submitted. The field is missing
-      // if the user was not allowed to read the note when the form was opened, even if they are allowed now.
+      // `signerChanges` describes what the signer changed by hand. If the form did not submit that field, keep the
+      // stored text. The field is missing if the user could not read the text when opening the form, even if they can
+      // now.
       const isLeftOut = scanRefusal === null && ctx.state.body.signerChanges === undefined
       const signerChanges = input.signerChanges ?? (scanRefusal || isLeftOut ? original?.signerChanges : null)
       return recordSignedOriginal(tx, deps, {kind, subjectId, edition}, {...input, signerChanges, version})

@@ -41,7 +41,8 @@ const letterKey = '"letter":"'
 /** Lists the registry numbers of all letters and memoranda in the calendar year that contains `day`. */
 export async function listRegistryNumbersInYear(db: Reader, day: Day) {
   const year = day.slice(0, 4)
-  // A stored model can be large, so only a short excerpt that starts at its `letter` key is read.
+  // The document's registry number is under the `letter` key of the JSON in the `model` column. That JSON can be large,
+  // so read only 160 characters, starting at the key.
   const excerpt = sql<string>`substr(model, instr(model, ${letterKey}), 160)`
   const rows = await db
     .selectFrom('issuedPaper')

@@ -91,7 +91,8 @@ export function readPrintedDate({model, issuedOn}: IssuedDocumentTable): Day {
 const maxUsualDelay = 30
 
 /**
- * Returns a confirmation question for a form if the entered date is far from the date printed in the edition's head.
+ * Asks the user to confirm a signing date that is more than `maxUsualDelay` days from the date printed on the document.
+ * Returns an empty list if no confirmation is needed.
  */
 export function listPrintedDateMismatchWarnings(row: IssuedDocumentTable, signedOn: Day | null): Message[] {
   const day = readPrintedDate(row)
@@ -99,7 +100,10 @@ export function listPrintedDateMismatchWarnings(row: IssuedDocumentTable, signed
   return isFar ? [{key: 'original.question.farFromPrinted', values: {day}}] : []
 }
 
-/** Whether a document's wording can still be changed. A number or a scan shows that an archived document was signed. */
+/**
+ * Whether a document's text can still be edited. Once an archived document has a registry number or a scan, it is
+ * assumed to be signed and cannot be edited.
+ */
 export async function canEditDocumentWording(
   db: Reader,
   stage: DocumentAuthorAccess['stage'],

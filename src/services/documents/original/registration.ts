@@ -1,4 +1,5 @@
-// The number and the signer's changes of a document whose scan is stored elsewhere, such as with its approval request.
+// Stores a signed document's registry number and any handwritten changes by its signer. This is for documents whose
+// scan is kept elsewhere, such as with the approval request.
 import type {Deps, Reader, Tx} from '#core'
 import {childElements, hasClass} from '../elements.ts'
 import {listDocumentEditions, loadDocumentEdition} from '../issued.store.ts'
@@ -27,8 +28,9 @@ export async function canEnterRegistryNumber(deps: Deps, db: Reader, template: D
 export type OriginalRegistration = {letter: string | null; signerChanges?: string | null}
 
 /**
- * Stores a number and the signer's changes with the last edition of a document. The number is ignored unless the
- * edition has a blank for it. The caller has checked the permission.
+ * Saves a document's registry number, and a note of the signer's handwritten changes, with its latest archived edition.
+ * The number is ignored unless that edition was archived with its number left blank. The caller must check the
+ * permission.
  */
 export async function saveRegistryNumberAndSignerChanges(
   tx: Tx,
@@ -77,7 +79,10 @@ export async function findArchivedMemorandumId(
   return childElements(main).some((node) => hasClass(node, 'memo') && hasBlankNumber(node)) ? last.id : null
 }
 
-/** Returns what the signer changed in a document's last edition. The caller has checked that the reader is an author. */
+/**
+ * Returns the text of the changes that the signer made by hand to a document's latest edition, or null. The caller must
+ * check that the user is one of the document's authors.
+ */
 export async function findSignerChanges(db: Reader, kind: string, subjectId: string): Promise<string | null> {
   const last = (await listDocumentEditions(db, kind, subjectId)).at(-1)
   return (last && (await findSignedOriginal(db, last.id)))?.signerChanges ?? null

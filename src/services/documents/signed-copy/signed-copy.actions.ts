@@ -52,7 +52,8 @@ export async function addSignedCopy(
   const id = await insertSignedCopy(tx, name, subjectId, input)
   await saveSignedOriginal(tx, deps, id, record, {scan, signerChanges, balance, numbered: {letter, signedOn}})
   const own = recurringKind && (await findCustomWording(tx.db, recurringKind, subjectId))
-  // The custom wording is kept if it was saved after this copy was signed, because it is then meant for the next copy.
+  // Recording a signed copy normally clears the document's custom wording. Wording saved after the signing date is
+  // kept, because it is meant for the next copy.
   if (!own || signedOn < bangkokDay(own.recordedAt)) return
   const ended = {wording: null, urgency: null, recordedAt: tx.now, recordedByName: tx.actor.name}
   await insertWording(tx.db, {...own, ...ended, id: newId()})

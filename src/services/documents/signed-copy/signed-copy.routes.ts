@@ -27,7 +27,7 @@ const balanceNames = ['closingOn', 'closingCount', 'closingAmount'] as const
 const adaptBalanceFields = ({template}: SignedDocument) =>
   template?.readClosingBalance ? {} : {closingOn: null, closingCount: null, closingAmount: null}
 
-/** A closing balance is entered completely or not at all. */
+/** Checks that the closing balance's date, count and amount are either all filled in or all empty. */
 const validateBalance = (input: Partial<ClosingBalance>): Problem[] =>
   balanceNames.some((name) => (input[name] ?? null) !== null)
     ? balanceNames
@@ -36,8 +36,8 @@ const validateBalance = (input: Partial<ClosingBalance>): Problem[] =>
     : []
 
 /**
- * Reads the submitted closing balance. Returns undefined if the request lacks these fields, which keeps the stored
- * balance.
+ * Reads the date, count and amount of a report's closing balance from the form. Returns undefined if the request did
+ * not include these fields, so that the stored balance stays unchanged.
  */
 const readSentBalance = ({closingOn, closingCount, closingAmount}: ClosingBalance, {state}: Ctx) =>
   state.body.closingOn === undefined ? undefined : {closingOn, closingCount, closingAmount}

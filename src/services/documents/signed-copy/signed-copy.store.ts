@@ -1,5 +1,6 @@
-// The signed copies of a document that is always drawn from today's records, such as a follow-up report. Its text may have
-// changed between printing and recording, so the archive stores a copy's number, date and scan, and no text.
+// Stores the signed copies of documents that are always generated from current data, such as a follow-up report. Only a
+// copy's number, date and scan are stored. Its text is not, because the data may have changed since the copy was
+// printed.
 import {hash} from 'node:crypto'
 import type {Reader, Tx} from '#core'
 import {newId} from '#lib'

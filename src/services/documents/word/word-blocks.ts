@@ -172,7 +172,7 @@ function convertParagraph(node: DocumentElement, {width, manner, format = {}}: B
     case 'slip-how':
       return paragraphs(node, manner, {...format, spacing: {after: format.alignment ? 0 : gap / 2}})
     case 'sign-foot':
-      // The lines make one paragraph, so that a page break cannot part them.
+      // Put all lines of the footer into one paragraph, so that they stay on the same page.
       return [
         paragraphBlock({children: toTabSeparatedRuns([node], {...manner, size: fontSizes.table}), keepLines: true}),
       ]
@@ -247,7 +247,10 @@ function bodyText(node: DocumentElement, manner: RunStyle): WordBlock[] {
 const paragraphs = (node: DocumentElement, manner: RunStyle, format: IParagraphOptions): WordBlock[] =>
   toWordLines(node.children, manner).map((children) => paragraphBlock({...format, children}))
 
-/** Labels with their values, which are aligned beside the longest label. */
+/**
+ * Converts an HTML definition list to Word paragraphs, each with a bold label and its value. The values line up in a
+ * column just after the longest label.
+ */
 function convertDefinitionList(list: DocumentElement, {width}: BlockLayout): WordBlock[] {
   const rows = childElements(list).map((row) => {
     const [label, value] = childElements(row)

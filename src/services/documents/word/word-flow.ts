@@ -54,8 +54,9 @@ export const spacerParagraphFormat = {spacing: {after: 0, line: 120, lineRule: L
 const noGap = {spacing: {after: 0, line: 20, lineRule: LineRuleType.EXACT}, run: {vanish: true, size: 2}}
 
 /**
- * Converts a block that must stay with the preceding content (`clings`), such as a signature, into extra rows of the
- * borderless table before it. Returns no rows if the block does not fit that table.
+ * Converts a block, such as a signature, into rows to append to the borderless table before it. This is done only for
+ * blocks marked `clings`, which must stay on the same page as what precedes them. Returns no rows if the block's
+ * columns do not fit the table.
  */
 function asFurtherRows(block: WordBlock, {lined, widths}: Grid): Row[] {
   if (!block.clings || lined) return []
@@ -64,8 +65,8 @@ function asFurtherRows(block: WordBlock, {lined, widths}: Grid): Row[] {
 }
 
 /**
- * Merges a footer or further signatures into the preceding borderless table, because LibreOffice cannot keep a one-row
- * table with what follows.
+ * Keeps a footer or further signatures on the same page as the borderless table before them, by adding them to it as
+ * rows. LibreOffice cannot apply 'keep with next' to a table that has only one row.
  */
 function withClingingRows(blocks: readonly WordBlock[]): WordBlock[] {
   const joined: WordBlock[] = []
@@ -79,7 +80,10 @@ function withClingingRows(blocks: readonly WordBlock[]): WordBlock[] {
   return joined
 }
 
-/** Counts a block's paragraphs or rows towards the text that is kept with a signature. An empty line counts as zero. */
+/**
+ * Counts one line for a paragraph or for each table row, and none for an empty paragraph. The count decides how much
+ * text stays on the same page as a signature.
+ */
 function countLines(block: WordBlock): number {
   if ('grid' in block) return block.grid.rows.length
   return block.paragraph.children?.length === 0 ? 0 : 1

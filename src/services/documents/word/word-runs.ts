@@ -1,4 +1,4 @@
-// Turns the text of a line into Word's runs.
+// Converts a line of a document to Word runs, which are stretches of text with the same formatting.
 import {type IFloating, ImageRun, OnOffElement, type ParagraphChild, Tab, TextRun, UnderlineType} from 'docx'
 import {type DocumentElement, type DocumentNode, hasClass} from '../elements.ts'
 import {measurePicture} from '../emblem/picture.ts'
@@ -134,7 +134,7 @@ export function buildQrImageRun(source: string, side = qrSide, floating?: IFloat
 /** A pixel at 96 dots an inch, in twentieths of a point. */
 const pixel = 15
 
-/** The office's emblem in its own proportions. `height` is in twentieths of a point. */
+/** Builds the Word image of the office's emblem, keeping its aspect ratio. `height` is in twentieths of a point. */
 export function buildEmblemImageRun(
   {attributes: {src = '', alt = ''}}: DocumentElement,
   height: number,

@@ -16,7 +16,7 @@ const maxUnsplitRowHeight = cmToTwips(16)
 
 const lineHeightOf = (size: number): number => size * 10 * 1.6
 
-/** The text of a cell with the line ends that its elements make. */
+/** Returns a table cell's plain text. Elements such as `p` and `br` become line breaks. */
 function cellText(node: DocumentNode): string {
   if (typeof node === 'string') return node
   const isLine = node.tag === 'p' || node.tag === 'br' || hasClass(node, 'under')

@@ -40,8 +40,8 @@ const qrSide = 76
 const fromEdge = (length: number) => ({relative: 'page', offset: length * 635}) as const
 
 /**
- * Builds the imprint for the page footer, with the QR code floating in the lower left corner. It stays in the margin,
- * so that it does not shift the text.
+ * Builds the page footer with the document's verification text and QR code. The QR code floats in the lower left
+ * margin, so that it does not push the text aside.
  */
 function buildImprintParagraphs({lines, check}: DocumentVerificationMark, wide: boolean): Paragraph[] {
   const floating = {

@@ -17,7 +17,10 @@ export type WordingVersionCutoff = {
    * The ID of the approval request with which the document was submitted. Wording saved after that request is ignored.
    */
   requestId?: string | null | undefined
-  /** The ID of the document's first archived edition. Later changes to the unit's default wording are ignored. */
+  /**
+   * The ID of the document's first archived edition. If the unit changed its default wording after that edition, the
+   * change does not apply to this document.
+   */
   firstEditionId?: string | undefined
 }
 

@@ -29,8 +29,8 @@ export type EditableDocument = {
    */
   isNeverArchived?: boolean
   /**
-   * The `kind` of a recurring document's wording. Recording a signed copy resets the document's custom wording to the
-   * unit's default.
+   * For a document that is issued repeatedly, the `kind` under which its edited wording is stored. Once a signed copy
+   * is recorded, the wording returns to the unit's default.
    */
   recurringKind?: string | undefined
 }

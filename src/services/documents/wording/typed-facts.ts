@@ -18,7 +18,10 @@ const listFactTexts = (wording: Wording): string[] =>
 
 const listPrivateTexts = (wording: Wording): string[] => [...(wording.privateAmounts ?? []), ...listFactTexts(wording)]
 
-/** The minimum length of a value to search for. Shorter values would match by chance. */
+/**
+ * A value must have at least this many characters to be searched for in a document's wording. Shorter values would
+ * match by chance.
+ */
 const minLength = 4
 
 /** Returns the values that appear literally in `text` but not in the wording shipped with Mukda. */
@@ -48,8 +51,8 @@ export function findRestrictedValuesInText(
 }
 
 /**
- * Marks restricted amounts that appear literally in a wording as withheld. They may have been entered before the
- * amounts were recorded, when validation could not yet reject them.
+ * Finds restricted amounts that a user typed directly into a document's text, and marks them as withheld. Validation
+ * normally rejects such text. It cannot do so if the text was written before the amounts were recorded.
  */
 export const markRestrictedAmountsInWording = (text: string, wording: Wording): string =>
   createRestrictedAmountMarker(listPrivateTexts(wording))(text)
@@ -77,8 +80,8 @@ const datesAndFigures = /\d{1,2} [ก-๎]+ (?:พ\.ศ\. )?\d{4}|\d{1,3}(?:,\d{
 const isDistinctive = (phrase: string): boolean => phrase.length >= 12 || /\d/.test(phrase)
 
 /**
- * Returns the case-specific values that a wording contains literally instead of as placeholders. `names` are the people
- * and units that the document names.
+ * Finds the details of one case, such as a date or a name, that a user typed directly into a document's wording instead
+ * of using placeholders. `names` lists the people and units that the document mentions.
  */
 export function findValuesNeedingPlaceholders(text: string, wording: Wording, names: string[], may: MayRead): string[] {
   const phrases = [...getPlaceholderValues(wording).values()].flatMap((fact) =>

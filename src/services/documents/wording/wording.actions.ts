@@ -40,7 +40,8 @@ type WordingInput = {
 }
 
 /**
- * Saves a new version of one document's wording and, with `asDefault`, of its unit's wording for that kind.
+ * Saves a new version of a document's custom wording. If `asDefault` is set, the text also becomes the unit's default
+ * for documents of that type.
  * @throws Refusal not-found, forbidden, conflict, invalid
  */
 export async function saveWording(tx: Tx, deps: Deps, name: string, subjectId: string, input: WordingInput) {

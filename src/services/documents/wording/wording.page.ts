@@ -11,13 +11,16 @@ import {fillWording, getPlaceholderValues, maxWordingLength, normaliseWording, v
 const maxShownValue = 120
 const maxShownVersions = 30
 
-/** Returns a part of a view model without the passages that are withheld from this author. */
+/** Redacts from a view model the restricted passages that the user who is editing the document may not read. */
 export const redactPassagesWithheldFromAuthor = <Model extends object>(
   model: Model,
   {fill, may}: EditedDocument,
 ): Model => redactModelPassages(fillRestrictedPassagesInModel(model, fill), may)
 
-/** The text with which the editor opens. `from` is 'shipped' or the id of an earlier version. */
+/**
+ * Returns the text that the wording editor starts with, by default the document's current wording. `from` selects
+ * another: 'shipped' for Mukda's built-in wording, or the ID of an earlier version.
+ */
 export function initialEditorText({versions, wording, current}: EditedDocument, from: string | undefined): string {
   const version = versions.find(({id}) => id === from)
   if (version || from === 'shipped') return version?.wording ?? normaliseWording(wording.shipped)

@@ -11,7 +11,10 @@ export type PlaceholderValue = string | readonly DocumentBlock[]
 
 /** What a module provides so that the office can reword one document. */
 export type Wording = {
-  /** Documents of one kind share the office's wording, so all of them must have the same placeholders. */
+  /**
+   * The document type. An office's custom wording applies to all documents of a type, so they must all supply the same
+   * placeholders.
+   */
   kind: string
   /** The unit that writes the document. Each unit has its own default wording. */
   unitId: string
@@ -28,12 +31,13 @@ export type Wording = {
   /** The values of the placeholders that custom wording may omit, by placeholder name. */
   optional?: Readonly<Record<string, PlaceholderValue>>
   /**
-   * Amounts, each wrapped with `markWithheld`, that a wording must not reveal even though no placeholder prints them.
+   * Confidential amounts that authors must not type into custom wording. List here the ones that no placeholder prints,
+   * each wrapped with `markWithheld`.
    */
   privateAmounts?: readonly string[]
   /**
-   * If true, a draft uses the unit's latest default wording even if an earlier edition is archived, because each
-   * edition is submitted separately.
+   * Set for documents whose editions are each submitted separately. A new draft then uses the unit's latest default
+   * wording, even if an earlier edition has already been archived.
    */
   followsDefault?: boolean
 }
@@ -59,7 +63,10 @@ export const normaliseWording = (text: string): string => nonEmptyLines(text).jo
 
 const listPlaceholders = (text: string): string[] => [...text.matchAll(placeholder)].map(([, name = '']) => name)
 
-/** Returns everything that is wrong with a text as the wording of this kind of document. */
+/**
+ * Validates the custom wording of a document. Returns every problem found, such as an unknown placeholder or a missing
+ * required one.
+ */
 export function validateWording(text: string, wording: Wording): Message[] {
   const facts = getPlaceholderValues(wording)
   const used = listPlaceholders(text)

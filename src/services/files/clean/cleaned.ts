@@ -21,7 +21,10 @@ export function assertChunkInBounds(end: number, length: number, count: number):
   if (end > length || count > maxChunks) throw new RangeError('damaged')
 }
 
-/** A RIFF file (WebP, WAV) with only the chunks of these names. */
+/**
+ * Returns a copy of a RIFF file, such as WebP or WAV, that keeps only the chunks whose four-character IDs are in
+ * `names`.
+ */
 export function filterRiffChunks(bytes: Buffer, names: readonly string[]): Buffer {
   const chunks: Buffer[] = []
   const length = Math.min(bytes.length, bytes.readUInt32LE(4) + 8)

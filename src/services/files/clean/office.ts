@@ -15,7 +15,10 @@ const maxParts = 2000
  */
 const metadataParts = /^(docProps\/(core|app|custom)|word\/people|meta|settings)\.xml$/
 
-/** Parts that hold names within their text, or reveal where the file has been. */
+/**
+ * Matches the files inside an office document whose content can name people or reveal where the document has been.
+ * Examples are comments, revisions and external connections.
+ */
 const identifyingParts =
   /^(xl|ppt)\/.*(comment|author|person|revision|connection|external|pivotCache)|^(customXml\/item\d|_xmlsignatures)/i
 
@@ -58,7 +61,8 @@ export async function cleanOfficeFile(input: Buffer): Promise<CleanedFile> {
   const byteBudget = Math.min(maxInflatedBytes, 30 * input.length + 1024 * 1024)
   let inflated = 0
   for await (const entry of zip.eachEntry()) {
-    // The declared size can be trusted, because the reader stops at a part that exceeds it.
+    // A forged size in the ZIP file cannot evade this limit, because the ZIP reader stops if an entry unpacks to more
+    // than it declares.
     inflated += entry.uncompressedSize
     assertChunkInBounds(inflated, byteBudget, parts.length)
     const name = entry.fileName

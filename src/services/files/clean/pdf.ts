@@ -21,7 +21,8 @@ export function cleanPdf(bytes: Buffer): CleanedFile {
   const textOf = ({begin, end}: PdfObject) => bytes.toString('latin1', begin, end)
   const numbered = Map.groupBy(pieces, ({number}) => number)
   const pointedAt = (text: string, by: RegExp) => [...text.matchAll(by)].map(([, number = '']) => number)
-  // The set grows during the loop, because values of the Info dictionary may be objects of their own.
+  // Collect the numbers of the PDF objects that hold metadata, starting with the Info dictionary. Its values may refer
+  // to further objects, so the loop adds those to the set and blanks them too.
   const information = new Set(pointedAt(text, /\/Info\s{0,9}(\d{1,9})\s{1,9}\d{1,5}\s{1,9}R/g))
   for (const number of information)
     for (const piece of numbered.get(number) ?? []) {

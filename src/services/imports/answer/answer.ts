@@ -72,7 +72,8 @@ export const isReusableAnswer = ({lasting, answer, column, choices}: ImportQuest
   lasting === true && !(answer === 'unread' && choices.some(({label}) => label === column))
 
 /**
- * Saves the answers that also apply to later files.
+ * Saves the user's answers to import questions, such as what a column heading means, so that later imports can reuse
+ * them. Answers that apply only to this file are skipped.
  * @throws Refusal conflict if a colleague answered at the same time
  */
 export async function saveImportAnswers(

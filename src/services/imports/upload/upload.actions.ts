@@ -174,7 +174,8 @@ export async function applyImportAnswers(
     const row = await uploadedTables.lockForUpdate(tx, sent.id, 'read', sent.version)
     const forOffice = can(tx.ability, 'edit', 'TableAnswer', row)
     if (forOffice) await saveImportAnswers(tx, row, answered)
-    // An existing preview is always replaced, so that it never shows the file as it was parsed with earlier answers.
+    // If the import already has a preview (`location` is set), rebuild it even if the import is still waiting for the
+    // user. Otherwise it would show the file as parsed with the user's previous answers.
     const taken = waits && row.location === null ? null : await take(tx, intake, sent, table)
     const own = {
       ...sent.answers,
@@ -197,7 +198,8 @@ function take(
   sent: Pick<UploadedTable, 'id' | 'name' | 'location'>,
   table: ParsedTable | null,
 ) {
-  // Reset the notes, because the same table is imported again after a dry run or a deadlock.
+  // Clear any row notes left by an earlier attempt. The same parsed table is imported again after a dry run or a
+  // database deadlock.
   if (table) table.reading.notes = {}
   const taken = {id: sent.id, name: sent.name, again: sent.location !== null}
   return 'later' in intake ? intake.later(tx, taken) : intake.take(tx, taken, table as ParsedTable)
@@ -220,7 +222,10 @@ async function transactWithRedirect(
   return destination
 }
 
-/** Loads an uploaded file together with all import answers that apply to it. */
+/**
+ * Loads an uploaded file with the user's answers to the questions about how to import it. Answers given for this upload
+ * override previously saved ones.
+ */
 export async function loadUploadedFile(
   deps: Deps,
   id: string,

@@ -29,8 +29,8 @@ export type ImportHandler<F extends string = string> = {
   | {
       form: ImportTableDefinition<F>
       /**
-       * Set if `take` applies the import directly. `take` must then have no effects outside its transaction, because it
-       * is run and rolled back for the preview.
+       * Set if `take` imports the rows straight away, instead of storing a preview. The preview is then made by running
+       * `take` and rolling it back, so `take` must have no effects outside its transaction.
        */
       atOnce?: true
       /**

@@ -88,8 +88,8 @@ async function readingPage(ctx: Ctx, deps: Deps, sent: UploadedTable, formState:
 }
 
 /**
- * Returns the questions whose submitted answer differs from the stored answer.
- * @throws Refusal conflict; invalid
+ * Reads the user's answers to the import preview's questions, and returns only the questions whose answer changed.
+ * @throws Refusal conflict if someone else answered in the meantime; invalid if an answer is not one of the choices
  */
 function parseChangedAnswers({state: {body}}: Ctx, {reading, version}: UploadedTable): ImportQuestion[] {
   if (Number(body.version) !== version) throw conflict('table.problem.answeredMeanwhile')

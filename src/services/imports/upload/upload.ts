@@ -1,4 +1,5 @@
-// An uploaded table. Its file is kept for some days, so that it can be parsed again with the uploader's answers.
+// A spreadsheet uploaded for import. The file is kept for some days, so that it can be parsed again after the uploader
+// has answered questions about how to read it.
 import {entity, type Reader, rowById} from '#core'
 import {decryptFieldText, encryptFieldText, type Json, type Keys, readJson} from '#lib'
 import type {ImportAnswers, TableReadReport} from '#lib/tables'
@@ -50,7 +51,7 @@ export const uploadedTables = entity('sentTable', {
   event: 'table.sent',
   own: ['version'],
   name: null,
-  // Nothing is logged, because the row holds names and values from the file.
+  // No column values go into the audit trail, because they include names and other data from the uploaded file.
   unlogged: 'all',
   page: {label: 'table.sent.one', href: uploadedTablePath, confidential: true},
 })

@@ -33,7 +33,10 @@ export const arbitraryCompleteFacts = (subject: Subject): fc.Arbitrary<Json> =>
     .record(Object.fromEntries(Object.entries(subject.facts).map(([name, fact]) => [name, anyValue(fact)])))
     .map((facts) => withinWhole(subject, facts))
 
-/** Caps each count at the fact named by its `atMost`, because a part is never larger than its whole. */
+/**
+ * Makes randomly generated counts consistent. A count can declare in `atMost` which total it is part of. If it exceeds
+ * that total, it is reduced to the total.
+ */
 const withinWhole = (subject: Subject, facts: Json): Json =>
   Object.fromEntries(
     Object.entries(facts).map(([name, value]) => {
@@ -104,8 +107,8 @@ function someCondition(subject: Subject): fc.Arbitrary<unknown> {
 }
 
 /**
- * Generates any version of a rule. Its deadline always uses the `count` parameter, because an unused parameter is
- * invalid.
+ * Generates a random rule version for property tests. Its deadline always uses the `count` parameter, because a rule
+ * with an unused parameter is invalid.
  */
 export const arbitraryRuleVersion = (subject: Subject): fc.Arbitrary<Json> =>
   fc.record({

@@ -100,7 +100,10 @@ export const buildVersionedCatalogue = (versions: Json[], ruleChanges: Json = {}
     [testRuleSubject],
   )
 
-/** A catalogue with one rule whose only version has these changes. */
+/**
+ * Builds a rule catalogue with one valid test rule that has one version. `changes` overrides properties of that
+ * version, and `ruleChanges` overrides properties of the rule.
+ */
 export const buildTestCatalogue = (changes: Json, ruleChanges: Json = {}): Catalogue =>
   buildVersionedCatalogue([changes], ruleChanges)
 

@@ -63,7 +63,8 @@ test('the row limit of a large file is checked before any cell is read, and igno
   const before = '<dimension ref="A1:XFD1048576"/>'
   const workbook = await buildRawWorkbook({sheets: [{before, rows: filled + empty}], strings: '<si><t/></si>'})
   for (const file of [workbook, Buffer.from(`${`1,${long}\n`.repeat(2499)}1,"a\nb"\n${',\n'.repeat(500)}`)]) {
-    // If cells were read first, the column limit would fail at the second cell instead.
+    // The file exceeds both the row limit and the column limit. Getting the error about rows proves that they are
+    // counted before any cell is read.
     await t.throwsAsync(parseSheets(file, {...sheetLimits, rows: 2499, columns: 1}), {message: /tooManyRows/})
     t.is((await parseSheets(file, {...sheetLimits, rows: 2500}))[0]?.rows.length, 2500)
   }

@@ -73,7 +73,8 @@ test('an .xlsb cell in column four billion is rejected without iterating over th
   const parts: Record<string, Buffer> = {}
   for (const name of zip.names) parts[name] = await buffer(zip.read(name))
   const sheet = parts['xl/worksheets/sheet1.bin']!
-  // The column and the style occupy the eight bytes before the value.
+  // Give the cell that holds π an impossibly large column index. In this format, the column index and the style occupy
+  // the eight bytes before a cell's value.
   sheet.writeUInt32LE(4e9, sheet.indexOf(Buffer.from(Float64Array.of(Math.PI).buffer)) - 8)
   await t.throwsAsync(parseSheet(await buildTestZip(parts)), {message: 'too-large: sheet.tooManyColumns'})
 })

@@ -26,7 +26,8 @@ onceOf(test)(
       .map((line) => line.split(' '))
       .filter(([table = '']) => !going.includes(table))
       .flatMap(([table, ...columns]) => columns.filter((name) => points.test(name)).map((name) => `${table}.${name}`))
-    // Despite their names, these columns refer to a yearly duty's evidence and to a compliance result's follow-up.
+    // These columns are named like references to audit records, but are not. They point to a yearly duty's evidence and
+    // to a compliance result's follow-up.
     const namesakes = ['disclosure.evidence_id', 'result_exception.follow_up_id']
     t.deepEqual(
       staying.filter((column) => !namesakes.includes(column)),

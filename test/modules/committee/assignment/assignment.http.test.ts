@@ -18,8 +18,8 @@ const done = {state: 'done', outcome: 'สำรวจครบ 40 รายก�
 
 test('a unit’s task appears on the Today page of its head and contact, who can answer with files and correct the answer', async (t) => {
   const {secretary, head, contact, staff, give, item, meeting, members, deps} = await setUpMeetingWithResolution(t)
-  // The minutes are sent first. Answering the task then regenerates the minutes, which must work even though the
-  // answering user has no permission to read them.
+  // Send the minutes first, so that answering the task has to regenerate them. That must work even though the user who
+  // answers may not read the minutes.
   await postAcceptedForm(t, secretary, `${await postAcceptedForm(t, secretary, `${meeting}/minutes`)}/sending`)
   const path = await give()
   const district = await deps.db.selectFrom('unit').select('id').where('kind', '=', 'district-office').execute()

@@ -16,7 +16,7 @@ import {quick} from '../../../support/marks.ts'
 
 let last = 0
 
-/** A seat with a term from 1 May 2567 to 30 April 2570. */
+/** Builds a committee seat whose term runs from 1 May 2024 to 30 April 2027 (2567 to 2570 in the Buddhist Era). */
 function seat(more: Partial<SeatTerm> = {}): SeatTerm {
   last += 1
   const term = {fromDay: '2024-05-01', toDay: '2027-04-30', endedOn: null, replacesId: null}

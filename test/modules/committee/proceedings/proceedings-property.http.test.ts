@@ -86,7 +86,8 @@ async function recordLive(t: ExecutionContext, meeting: Meeting) {
   ).entries()) {
     const item = items[position]
     at(`10:0${turn}`)
-    // A member who is out of the room during an unfinished last item does not return.
+    // Move members in and out of the room as planned for this agenda item. If the meeting ends with the item
+    // unfinished, those who left stay out.
     for (const each of mayMiss) await move(each, !out.includes(each))
     for (const each of recused)
       await post(`${item}/recusals`, {memberId: members[each]?.id, way: 'declared', ground: 'kin'})

@@ -167,8 +167,8 @@ test('a breach that disappears because a rule’s parameter was relaxed is liste
   const deps = await createSeededTestDeps(t, exampleProvince)
   const {cookie} = await createTestPerson(deps, {roles: ['hr-head'], unitId: await findRootUnitId(deps.db)})
   const keeper = (await serve(t, deps)).as(cookie)
-  // A changed parameter applies only from today. The test therefore needs a breach with a future date, and uses an
-  // official's leave.
+  // Changing a rule's parameter does not affect past dates. To see a breach disappear, the test needs one in the
+  // future, so it uses future sick leave without a medical certificate.
   const leave = await deps.db
     .selectFrom('officialLeave')
     .innerJoin('official', 'official.id', 'officialLeave.officialId')

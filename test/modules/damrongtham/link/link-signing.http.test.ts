@@ -166,7 +166,7 @@ test('a comment from paper is stored and shown without the name of the petitione
       name,
     )
   t.regex(await printedText(officer, `${page}/print`), /ให้แจ้งนาง\[ปกปิด\] ด้วย/)
-  // Earlier releases stored a comment as it was typed.
+  // Simulate data from an earlier release, which stored a signer's comment without redacting the petitioner's name.
   await deps.db.updateTable('decisionStep').set({words: 'ให้แจ้งนางบัวลา ผาสุข ด้วย'}).execute()
   for (const who of [officer, chief])
     for (const path of [page, `${page}/print`]) t.notRegex((await who.getJson(path)).text, /บัวลา/)

@@ -394,7 +394,8 @@ test('destroying the example province’s dockets keeps their statistics and non
   await night(t, deps)
   t.deepEqual(await figures(), before)
   const all = (await findRowsContaining(deps, '')).join()
-  // Skips texts that also occur in the centre's demo matters, which reuse each text many times.
+  // Ignore a docket if one of the Damrongtham centre's example matters has the same text. The example data reuses each
+  // text many times, so finding it would not prove that the docket survived.
   const own = dockets.filter(({what}) => !matters.some((matter) => matter.what === what))
   const words = [...own.flatMap(({what, witnesses}) => [what, witnesses]), ...said.map(({words: text}) => text)]
   const foundIn = (rows: string) => words.filter((text) => text && text.length > 30 && rows.includes(text.slice(0, 60)))
@@ -417,7 +418,7 @@ onceOf(test)('destruction accounts for every table and column that holds docket 
   )
   const deleted = ['complainant', 'custodian', 'docket_duty', 'unsealing']
   const emptied = ['accused', 'docket_bar', 'docket_step']
-  // `handover` is kept because it contains only dates and IDs.
+  // Destroying a docket leaves its rows in the `handover` table, because they contain only dates and IDs.
   t.deepEqual(pointing.map(({name}) => name).sort(), [...deleted, ...emptied, 'handover'].sort())
   const widths = ['docket', ...emptied].map((name) => tables.find((table) => table.name === name)?.columns.length)
   t.deepEqual(widths, [25, 17, 9, 18], 'a new column has to be emptied in destroy.store.ts, or to name nobody')

@@ -186,8 +186,8 @@ once('users who are involved in a case or not assigned to it see no trace of it 
   const rows = await loadRowIdsByTable(deps, earlier)
   const secrets = await secretsOf(office, rows)
   const after = await snapshotAllPages(outsiders.all, more, before)
-  // One page is allowed to change. The list of entries that were recorded late shows an uninvolved chief auditor the
-  // delay in recording each step of the case.
+  // Only `/recorded-later`, as seen by the chief auditor, may change. That page deliberately shows how late each step
+  // of a case was entered, even though the chief auditor has no part in the case.
   const isGapList = (page: string) => /^\/recorded-later\S* as chief-auditor/.test(page)
   t.deepEqual(
     describeChangedPages(before, after).filter((page) => !isGapList(page)),
@@ -250,8 +250,8 @@ once('an agenda item and an order reveal their docket to no outsider, including 
   await take('penalty-ordered', {penalty: 'ไล่ออก', section: chargeInput.section, words: marker})
   await runJobs(deps)
 
-  // The existence of a meeting with a secret item, and of an order, is not secret, so their events and results are
-  // ignored.
+  // Outsiders may know that the meeting took place and that an order exists, even though the case is secret. Leave the
+  // audit events and compliance results out of this leak check.
   const rows = await loadRowIdsByTable(deps, earlier)
   for (const table of ['event', 'rule_result']) rows.delete(table)
   const order = `/personnel/orders/${rows.get('personnel_order')?.[0]?.id}`

@@ -13,7 +13,7 @@ type Page = {next: {kind: string}[]; sections: {main: {view: string; model: {row
 const ours = (page: Page) => page.next.map(({kind}) => kind).filter((kind) => /committee|resolved/.test(kind))
 const standing = (page: Page) => page.sections.main.find(({view}) => view.includes('resolution'))?.model.rows[0]
 
-/** A case on the agenda of a meeting that has begun. */
+/** Sets up a disciplinary case, puts it on a committee meeting's agenda, and opens that meeting. */
 async function inRoom(t: ExecutionContext) {
   const office = await subcommitteeOffice(t)
   const docket = await office.reported()

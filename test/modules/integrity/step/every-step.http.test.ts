@@ -88,8 +88,8 @@ for (const [name, story] of Object.entries(caseStepScenarios))
           file,
         )
         t.is(answer.status, 303, kind)
-        // Corrects an order that changed the personnel file immediately after recording it. The correction would be
-        // rejected once a later order depends on this order.
+        // If the step just recorded is an order that changed the personnel file, test correcting it now. It can no
+        // longer be corrected once a later order depends on it.
         for (const step of (await stored()).slice(-1)) if (step.details.includes('"effect"')) await sendAgain(step)
       }
 

@@ -43,7 +43,8 @@ for (const [name, story] of Object.entries(caseStepScenarios))
       const {address, put, sign, accusedIds} = await (isGrievance ? docket({kind: 'grievance'}, []) : docket())
       if (isGrievance) await put('grievance-filed', {causeKnownOn: '2026-09-20'}, '2026-10-01')
       for (const [kind, own = {}] of story) {
-        // Writes the resolution directly, because it needs a meeting and has no document.
+        // Insert the committee's resolution step directly instead of using a form. Recording it normally requires a
+        // meeting, and it has no document to reword.
         if (kind === 'resolved') {
           await put(
             kind,

@@ -20,7 +20,7 @@ const midYear = (t: ExecutionContext, framework: string): void => {
   const versions = agreementFrameworks.find((each) => each.framework === framework)?.versions as FrameworkVersion[]
   const [last] = versions.slice(-1)
   versions.push({...last!, from: '2027-05-01', scale: '50-75-100', periods: [12]})
-  // The frameworks are shared by all tests of the process.
+  // Remove the added framework version afterwards, because all tests in this process share the list.
   t.teardown(() => void versions.pop())
 }
 

@@ -64,7 +64,8 @@ test('the nightly job updates appraisals from the personnel register until they 
   )
   t.is((await loadOfficialAppraisal(deps, colleague.id)).shares.length, 1)
 
-  // After scoring, the register is corrected to show that the official moved a month earlier.
+  // Score the appraisal, then move the official's transfer date a month earlier in the personnel register. The scored
+  // appraisal must not change.
   await postWithCurrentVersion(t, head.client, `${after.share(0)}/indicators`, {
     ...appraisalIndicatorInput,
     agreed: 'yes',

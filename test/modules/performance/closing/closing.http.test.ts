@@ -36,7 +36,10 @@ async function reportedYear(t: ExecutionContext) {
     (await sendWithScan(by.client, `${links[at]}/assessment`, {value, reason}, [])).status
   t.is(await assess('80'), 409, 'a draft is not assessed')
   await office.send(head, report)
-  /** The score in the list, on the dashboard, on the agreement's page and in the comparison of years. */
+  /**
+   * Reads the agreement's score from four pages: the list, the dashboard, its own page and the comparison of years.
+   * Returns the distinct values, so a single value means that all pages agree.
+   */
   const scores = async () => [
     ...new Set([
       (await readAgreementPage(hr, '/agreements?year=2570')).items[0].score,

@@ -54,7 +54,10 @@ const step: fc.Arbitrary<Step> = fc.oneof(
   {weight: 2, arbitrary: fc.record({verb: fc.constant('undo' as const), which: fc.nat(5)})},
 )
 
-/** Applies the step to the model. Returns the counts that an import should report, or whether an undo should work. */
+/**
+ * Applies an import or an undo to the test's in-memory model of the register. Returns what the real code should do: the
+ * import's counts, or whether the undo succeeds.
+ */
 function foresee(model: Model, input: Step) {
   if (input.verb === 'undo') return foreseeUndo(model, input.which)
   const made = {

@@ -12,7 +12,10 @@ const said = <T>(value: fc.Arbitrary<T>) =>
     .uniqueArray(fc.tuple(since, value), {selector: ([validFrom]) => validFrom, maxLength: 6})
     .map((rows) => rows.map(([validFrom, what], at) => ({id: String(at), validFrom, what})))
 
-/** The latest post or status that had begun by a day, found by going through all rows. */
+/**
+ * Finds the position or status in force on the date `on` by scanning every row. The test compares the real calculation
+ * with this simple version.
+ */
 function replayed<T>(rows: readonly {validFrom: Day | null; what: T}[], on: Day): T | undefined {
   let latest: {validFrom: Day | null; what: T} | undefined
   for (const row of rows)

@@ -1,7 +1,9 @@
-// The conditions by which earlier releases judged the facts of committees and meetings.
+// The conditions that the compliance rules for committees and meetings had in earlier releases of Mukda, keyed by rule
+// ID.
 
 export const legacyCommitteeRuleConditions = {
-  // In earlier releases, a committee had a single result, based on its oldest vacancy and its slowest appointment.
+  // Older Mukda releases checked this rule once per committee, not once per vacancy. They looked at the oldest vacancy
+  // and at the vacancy that took longest to fill.
   'civil-service/vacancy-filled-in-30-days': [
     {
       subject: 'committee',

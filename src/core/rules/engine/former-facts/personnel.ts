@@ -1,6 +1,6 @@
 /**
- * The former conditions of the probation rule. They counted evaluations, whereas each stage now has its own date and
- * result.
+ * The probation rule's conditions as earlier releases defined them. Those releases only counted an official's
+ * evaluations. The current rule checks the date and result of each probation stage instead.
  */
 export const legacyPersonnelRuleConditions = {
   'civil-service/probation-evaluated': [

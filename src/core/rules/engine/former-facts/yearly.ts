@@ -1,4 +1,5 @@
-// The conditions that earlier releases used for recurring audit duties, before each year or cycle had its own result.
+// The rule conditions that older Mukda releases used for recurring audit duties, such as the five-yearly external
+// assessment. Those releases did not yet keep a separate compliance result for each year or cycle.
 const known = (fact: string, value = true) => ({fact, operator: 'known', value})
 const yearsAfter = (than: string) => ({than, years: 'years'})
 const withinYearsOf = (fact: string) => ({

@@ -1,7 +1,10 @@
 import type {MatrixRowContent} from '#modules/audit/fieldwork/matrix/tables.ts'
 
 export const matrix = {
-  /** The starting rows of the library are in Thai, so the Thai example uses them unchanged. */
+  /**
+   * Lets each language translate the built-in rows of the risk and control library. They are already in Thai, so the
+   * Thai example changes nothing.
+   */
   rewordStartingRow: (_id: string): Partial<MatrixRowContent> => ({}),
   omitReferenceToFinding: (result: string) => result.replace(' รายละเอียดตามข้อตรวจพบ', ''),
   untested: 'ยังไม่มีสัญญาที่พ้นระยะเวลารับประกันความชำรุดบกพร่องในช่วงที่ตรวจ',

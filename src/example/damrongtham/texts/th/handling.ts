@@ -49,6 +49,6 @@ export const handling = {
     notSolved: 'คู่กรณีไม่ยอมเจรจา และศูนย์ไม่มีอำนาจสั่ง',
     elsewhere: 'สำนักงานยุติธรรมจังหวัด',
   },
-  /** The product proposes this text in Thai. */
+  /** Mukda's suggested text for a progress notice is already in Thai, so the Thai demo uses it unchanged. */
   progressNotice: (proposed: string) => proposed,
 }

@@ -31,7 +31,8 @@ export const justUnderProcurementLimitTest: LedgerTest = {
 }
 
 export const nonPositiveAmountTest: LedgerTest = {
-  // Voucher ledgers are excluded, because half of their rows are credits.
+  // This test for zero or negative amounts does not apply to voucher ledgers. Half of their rows are credits, which
+  // would all be flagged.
   kinds: transactionLedgerKinds.filter((kind) => kind !== 'vouchers'),
   reads: ['amount'],
   find: (book) => amountsWhere(book, (amount) => amount <= 0),

@@ -86,7 +86,7 @@ export type AnalysisSummary = {
    */
   atIssue?: number
   parts?: BreakdownRow[]
-  /** How many amounts begin with 10, 11 and so on. */
+  /** The number of amounts for each pair of leading digits: those starting with 10, then 11, and so on. */
   pairs?: number[]
   population?: BreakdownRow
   /** The amount at or above which the sample includes every row. */

@@ -3,8 +3,9 @@
 import type {ResultKind, StoredHit} from './analysis.ts'
 
 /**
- * How each test measures the amount in question, labelled by `analysis.atIssue.<measure>`. For tests not listed, the
- * rows' full amounts are in question.
+ * How each ledger test decides what part of a flagged amount is questionable. For example, 'budget' means only the
+ * excess over the budget. For a test not listed here, the full amount is questionable. The labels are the messages
+ * `analysis.atIssue.<measure>`.
  */
 export const questionedAmountBasisByTest: Partial<
   Record<ResultKind, 'reference' | 'budget' | 'limit' | 'repeated' | 'difference'>

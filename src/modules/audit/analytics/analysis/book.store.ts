@@ -123,8 +123,9 @@ function createRowEncoder(book: NumericLedger, reads: readonly NumericLedgerColu
 const textBatchSize = 500
 
 /**
- * Resolves hash collisions by replacing each hash with the number of the first line that has an equivalent text. Only
- * rows that share a hash are read again.
+ * Document numbers and references are first loaded as hashes, and different texts can share a hash. Replaces each hash
+ * with an exact key: the number of the first ledger line with equivalent text. Only rows that share a hash are read
+ * from the database again.
  */
 async function resolveHashCollisions(
   db: Reader,

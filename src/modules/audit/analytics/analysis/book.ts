@@ -62,8 +62,8 @@ export type LedgerTest = {
   kinds: readonly LedgerKind[]
   reads: readonly NumericLedgerColumn[]
   /**
-   * Optional columns that refine the test if the file has them. They are left empty when an earlier release's result is
-   * reproduced.
+   * Optional ledger columns that make the test more precise if the file has them. They are treated as empty when
+   * reproducing a result that an older Mukda release calculated.
    */
   consults?: readonly NumericLedgerColumn[]
   defaults?(usual: LedgerTestDefaults): Partial<AnalysisParameters>
@@ -72,7 +72,10 @@ export type LedgerTest = {
    * document numbers only show where the gap is.
    */
   unsummed?: true
-  /** Returns rules for rows that the test cannot evaluate although they have all required columns. */
+  /**
+   * Returns extra conditions for skipping ledger rows. They cover rows that have every required column but that this
+   * test still cannot evaluate.
+   */
   skips?(book: NumericLedger, terms: AnalysisParameters): RowSkipRule[]
   find(book: NumericLedger, terms: AnalysisParameters): Promise<LedgerTestOutput> | LedgerTestOutput
 }
@@ -90,7 +93,10 @@ export const getLedgerAmountField = ({kind, fields}: LedgerShape): 'amount' | 'd
 export const ageingStartField = ({kind, fields}: LedgerShape): 'day' | 'dueOn' =>
   kind === 'advances' && !fields.includes('dueOn') ? 'day' : 'dueOn'
 
-/** The fields from which a column is made. */
+/**
+ * Lists the imported ledger fields from which an analysis column is calculated. For example, `net` comes from `debit`
+ * and `credit`.
+ */
 export function listColumnSourceFields(column: NumericLedgerColumn, shape: LedgerShape): LedgerField[] {
   if (column === 'amount') return [getLedgerAmountField(shape)]
   if (column === 'since') return [ageingStartField(shape)]
@@ -142,8 +148,8 @@ export function releaseNumericLedger(book: NumericLedger): void {
 export const absoluteRowAmount = ({amount}: NumericLedger, line: number): number => Math.abs(amount[line]!) || 0
 
 /**
- * Splits sorted lines into runs in which `together` is true for each adjacent pair, and yields the runs with at least
- * `minLength` lines.
+ * Groups consecutive entries of `lines` (sorted ledger row numbers). A new group starts wherever `together` returns
+ * false for two neighbours. Only groups with at least `minLength` rows are yielded.
  */
 export function* groupAdjacentLines(
   lines: Int32Array,
@@ -158,8 +164,8 @@ export function* groupAdjacentLines(
 }
 
 /**
- * Like `groupAdjacentLines`, but never groups rows of different offices, which are separate buyers. The lines must be
- * sorted by office first.
+ * Groups consecutive ledger rows for which `together` is true. Rows of different offices are never grouped, because
+ * each office is a separate buyer. `lines` must already be sorted by office.
  */
 export const groupAdjacentLinesByBuyer = (
   {office}: NumericLedger,
@@ -209,8 +215,8 @@ export function countLedgerRowsWhere({count}: NumericLedger, is: (line: number) 
 }
 
 /**
- * Creates a predicate for rows whose key occurs in fewer than `minLength` of the `counted` rows. Keys must be small
- * integers.
+ * Returns a function that tells whether a ledger row has a rare value in the `key` column. A value is rare if fewer
+ * than `minLength` rows have it, among the rows that `counted` accepts. The values must be small integers.
  */
 export function createRareKeyPredicate(
   book: NumericLedger,

@@ -47,7 +47,8 @@ function listSkipRules(book: NumericLedger, shape: LedgerShape, {kind, parameter
     return [lacking('amount'), {reason: 'zero', applies: (line) => book.amount[line] === 0}, apart]
   if (isSample(kind)) return [apart]
   const {reads, skips} = ledgerTests[kind]
-  // The `empty` and `unread` columns are flags, so a row without a value in them still counts as tested.
+  // A ledger test skips rows that lack a value in a column that it reads. `empty` and `unread` are exceptions, because
+  // they only flag problem cells. A row without these flags still counts as tested.
   const needed = reads.filter((column) => column !== 'empty' && column !== 'unread')
   return [...needed.map(lacking), ...(skips?.(book, parameters as AnalysisParameters) ?? [])]
 }

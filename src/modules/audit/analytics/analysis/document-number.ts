@@ -25,7 +25,10 @@ export function hashNumberTokens(tokens: readonly string[]): number {
   return (hash ^ (hash >>> 24)) & 0xffffff
 }
 
-/** The maximum number of series. A ledger with more uses random codes instead of serial numbers. */
+/**
+ * The maximum number of separate numbering sequences in a ledger's document numbers. If there are more, the numbers are
+ * taken to be random codes rather than serial numbers.
+ */
 const maxSeries = 20_000
 /**
  * The maximum digits of a serial number, which is what a double holds exactly. Any further leading digits count as part
@@ -56,8 +59,8 @@ const isTrueForMajority = <T>(all: readonly T[], is: (each: T) => boolean): bool
   all.filter(is).length * 2 > all.length
 
 /**
- * The highest value at which line-item suffixes may start, as in the document number `60084053 - 1`. They start at 0, 1
- * or 10, which distinguishes them from a year.
+ * A document number can end in a line number, like the 1 in `60084053 - 1`. Line numbering starts at 0, 1 or 10.
+ * Suffixes that start above this limit are something else, such as a year.
  */
 const highestFirstLine = 10
 const usualLines = 10
@@ -69,8 +72,9 @@ const systemDigits = 6
 const yearOrDay = /^(25\d\d|2[05]\d\d(0[1-9]|1[0-2])([0-3]\d)?)$/
 
 /**
- * Returns the index of the serial token if the last token is only a line number within a document, as in `60084053 -
- * 1`, and otherwise null. `bare` holds the numbers with the same pattern but no line number.
+ * Detects document numbers that end in a line number, such as `60084053 - 1`. If `numbers` have that form, returns the
+ * index of the token that holds the real serial number (60084053). Otherwise returns null. `bare` holds the ledger's
+ * similar numbers that have no line number.
  */
 function findSerialIndexBeforeLine(numbers: readonly Tokens[], bare: readonly Tokens[]): number | null {
   const heads = numbers.map((tokens) => tokens.slice(0, -1))
@@ -89,16 +93,17 @@ function findSerialIndexBeforeLine(numbers: readonly Tokens[], bare: readonly To
     const areShort = lines.includes(0) || isTrueForMajority(documents, ({length}) => length <= usualLines)
     return runsBefore || (documents.length > 1 && areShort) ? place : null
   }
-  // A suffix could be a line item of one document, or the number of a paper receipt book. Line items of one document
-  // are adjacent in the ledger, whereas receipt 7 of book 1 and receipt 7 of book 2 are far apart. Adjacent rows
-  // therefore indicate line items.
+  // Decide whether the suffix of a document number is a line item or the number of a paper receipt book. If rows that
+  // differ only in the suffix are mostly adjacent, they are line items of one document. Receipt 7 of book 1 and receipt
+  // 7 of book 2 would be far apart.
   const together = names.filter((name, index) => name === names[index - 1]).length
   return runsBefore && together * 2 >= numbers.length - documents.length ? place : null
 }
 
 /**
- * Creates a parser that splits batches of document numbers into series and serial number. Each pattern's layout is
- * inferred from the first batch in which it occurs.
+ * Creates a parser that splits each document number into its series and its running serial number. Numbers are passed
+ * in batches and grouped by their pattern of letters and digits. The first batch that contains a pattern decides which
+ * part of it is the serial number.
  */
 export function createDocumentNumberParser(knowsLines = true) {
   const readings = new Map<string, {place: number; hasLine: boolean}>()

@@ -102,8 +102,8 @@ export const similarAmountsTest: LedgerTest = {
 }
 
 /**
- * Returns whether the rows are separate contracts. A contract's reference is its project, not an invoice, and a project
- * may have several contracts.
+ * Returns whether ledger rows with the same reference are different contracts, and so not duplicates. For contracts,
+ * the reference identifies a project instead of an invoice, and one project may have several contracts.
  */
 const areSeparateContracts = ({project, number}: NumericLedger, lines: Int32Array): boolean =>
   project.length > 0 &&

@@ -22,8 +22,8 @@ export const buildLedgerHitId = ({id}: {id: string}, hit: LedgerHit): string => 
 const maxNamedRows = 5
 
 /**
- * Describes hits for display. `label` names the test and the rows' positions in the file, and `help` shows the cells of
- * the first row.
+ * Builds display texts for hits, the groups of ledger rows that a test flagged. `label` gives the test's name and where
+ * the rows are in the imported file. `help` shows the cell values of the first row.
  */
 export async function describeLedgerHits(db: Reader, ledger: LedgerTable, hits: readonly FoundHit[], locale: Locale) {
   const {t} = locale

@@ -10,8 +10,8 @@ import {loadRowAmounts} from './row-amounts.ts'
 import type {HitExplanationTable} from './tables.ts'
 
 /**
- * Builds arrays that map each line to the index of its explanation, or -1. Explanations that share a line go into
- * separate arrays (layers).
+ * Builds lookup arrays from a ledger line number to the index of the auditor's explanation that covers it, or -1 for
+ * none. An array holds only one explanation per line, so overlapping explanations go into further arrays (layers).
  */
 function buildExplanationLayers(all: readonly HitExplanationTable[], rows: number): Int32Array[] {
   const layers: Int32Array[] = []
@@ -26,9 +26,9 @@ function buildExplanationLayers(all: readonly HitExplanationTable[], rows: numbe
 }
 
 /**
- * Adds the auditors' explanations, as of now or of `revision`, to a ledger test result. A flagged group of rows is
- * treated as explained only if one explanation covers all its rows. Rerunning a test with other parameters can add rows
- * to a group, and no one has reviewed those rows.
+ * Adds the auditors' explanations of flagged rows to a ledger test result. Pass `revision` to use the explanations as
+ * they were at that revision. A flagged group counts as explained only if a single explanation covers all its rows.
+ * This is because rerunning the test with other parameters can add rows that nobody has reviewed.
  */
 export async function applyAuditorExplanations<Result extends LedgerResultOverview>(
   db: Reader,
@@ -55,8 +55,8 @@ export async function applyAuditorExplanations<Result extends LedgerResultOvervi
     }
     open.hitCount += 1
     for (const line of lines) {
-      // Detect a flagged group that has gained rows since it was explained. Pairs are excluded: rows 1-2 and rows 2-3
-      // can be two separate flagged items although they share a row.
+      // Check whether an auditor already explained part of this group of flagged rows, which means that the group has
+      // grown since. Skip groups of two, because rows 1-2 and rows 2-3 can be separate pairs that share a row.
       const part = lines.length > 2 && layers.find((layer) => layer[line] !== -1)
       if (part) grown.set(hitKey({lines}), all[part[line]!]!)
       if (seen[line]) continue

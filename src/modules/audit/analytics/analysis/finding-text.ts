@@ -48,8 +48,8 @@ export function ledgerFindingColumns(ledger: LedgerTable, kinds: readonly Result
   const key = project || columns.find(({field}) => field === 'number' || field === 'account') || place!
   const money = columns.filter(({isNumber}) => isNumber).slice(-1)
   const others = columns.filter((it) => it.field !== key.field && !money.includes(it))
-  // Procurement tests show only the basic fields, because the test's description already covers the many other fields
-  // that they read.
+  // For procurement tests, limit the table's text columns to the date, party, office and description. These tests read
+  // many more fields, but the test's own description already covers those.
   const isPurchase = kinds.some((kind) => ['splitting', ...ledgerTestGroups.procurement].includes(kind))
   const texts = isPurchase
     ? others.filter(({field}) => ['day', 'party', 'office', 'description'].includes(field))
@@ -72,8 +72,9 @@ const sumAtIssue = (kind: ResultKind, hits: readonly NumberedHit[]): number =>
   hits.reduce((sum, hit) => sum + calculateQuestionedAmount(kind, hit), 0)
 
 /**
- * Returns the total questionable amount of the unexplained flagged items, for a result that was too large to store
- * every item in full. Returns null if the total cannot be determined.
+ * Returns the total amount of the flagged ledger items that no auditor has explained. A large test result does not
+ * store every item, so the explained amounts are subtracted from the result's overall total. Returns null if that
+ * total, or one of the explained items, was not stored.
  */
 function openAtIssue(result: ResultWithExplanations): number | null {
   const {atIssue} = parseResultSummary(result)

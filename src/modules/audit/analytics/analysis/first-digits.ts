@@ -47,8 +47,9 @@ function firstTwoDigits(amount: number): number {
 }
 
 /**
- * Returns whether a first digit exceeds its expected share by more than chance explains (three standard errors) and by
- * enough to matter in a large ledger (one percentage point).
+ * Whether amounts start with `digit` suspiciously often, compared with Benford's law. The excess must be over three
+ * standard errors, to rule out chance. It must also be over one percentage point, so that tiny deviations in a large
+ * ledger are ignored.
  */
 function isTooOften(share: number, digit: number, rows: number): boolean {
   const expected = benfordExpectedShare(digit)
@@ -56,15 +57,15 @@ function isTooOften(share: number, digit: number, rows: number): boolean {
 }
 
 /**
- * The threshold for flagging a digit pair, in standard errors. By chance, one of the 90 pairs exceeds it in about one
- * ledger in a hundred.
+ * The Benford test flags a pair of leading digits (10 to 99) only if its count is more than this many standard errors
+ * too high. Chance alone causes that in about one ledger in a hundred.
  */
 const pairErrors = 3.6
 const pairExcess = 1.25
 
 /**
- * Lists the digit pairs that occur too often, most significant first. The square root transform keeps the standard
- * error accurate for the small counts of rare pairs.
+ * Lists the leading two-digit pairs of amounts that occur more often than Benford's law predicts, most significant
+ * first. Counts are compared by their square roots, which keeps the standard error accurate for rare pairs.
  */
 const findExcessPairs = (pairs: readonly number[], rows: number) =>
   pairs
@@ -138,8 +139,8 @@ export const benfordTest: LedgerTest = {
       lines: linesWhere(book, parts[digit - 1]?.count ?? 0, (line) => digitOf(line) === digit),
       note: {digit, expected: Math.round(rows * benfordExpectedShare(digit))},
     })
-    // Earlier releases had no `perPair` parameter and flagged all rows of a digit. Exports of their results must
-    // reproduce that.
+    // Results saved by older Mukda versions have no `perPair` parameter. Those versions flagged every ledger row whose
+    // amount starts with a suspicious digit. An export of such a result must list the same rows.
     if (!perPair) return {hits: digits.values().map(wholeDigit), parts}
     const pairs = buildLedgerBreakdown(book, 90, (line) => pairAt[line]! - lowestDigitPair).map(({count}) => count)
     const often = findExcessPairs(pairs, rows)

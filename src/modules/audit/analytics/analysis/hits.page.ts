@@ -139,7 +139,10 @@ export async function hitTable(
 
 export type HitTable = Awaited<ReturnType<typeof hitTable>>
 
-/** Converts a hit to the view model of `_hits.hbs`, in which the hit's number and note span all its rows. */
+/**
+ * Converts a hit (ledger rows that a test flagged together) to the view model of `_hits.hbs`. In that table, the cells
+ * with the hit's number and note span all its rows.
+ */
 export const toHitViewModel = ({rows, ...hit}: HitTable['hits'][number]) => ({
   ...hit,
   explain: null,

@@ -69,7 +69,7 @@ export const ledgerTests: Record<TestKind, LedgerTest> = {
   ...{emptyCells: emptyCellsTest, unreadCells: unreadableCellsTest},
 }
 
-/** The fields that a test looks at. */
+/** Lists the ledger fields that an analytical test of this kind examines. */
 const fieldsOfTest = (kind: TestKind, shape: LedgerShape): LedgerField[] => [
   ...new Set(ledgerTests[kind].reads.flatMap((column) => listColumnSourceFields(column, shape))),
 ]

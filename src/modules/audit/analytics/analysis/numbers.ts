@@ -19,7 +19,10 @@ async function groupRepeatedNumbers(book: NumericLedger) {
   return groupAdjacentLinesByBuyer(book, await book.sorted([office, number]), (a, b) => number[a] === number[b])
 }
 
-/** Yields a hit for each pair of consecutive rows in a number series for which `by` returns more than zero. */
+/**
+ * Compares each ledger row in `lines` with the previous one, if their document numbers belong to the same series. The
+ * pair is flagged if `by` returns more than zero, such as the count of missing numbers between them.
+ */
 function* flagConsecutivePairs(
   {series}: NumericLedger,
   lines: Int32Array,

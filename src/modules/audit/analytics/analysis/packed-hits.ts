@@ -1,5 +1,6 @@
-// Packs the line numbers of many hits into a short string: each hit's length followed by its delta-encoded lines,
-// compressed with deflate.
+// Compresses the results of a ledger test into a short string. Each flagged item (hit) is a list of ledger line
+// numbers. It is stored as the list's length, then each number's difference from the previous one. The whole sequence
+// is then deflated.
 import {promisify} from 'node:util'
 import {deflate, inflateSync} from 'node:zlib'
 import type {LedgerHit} from './analysis.ts'

@@ -53,7 +53,8 @@ const createCeilingTest = (column: 'referencePrice' | 'budget'): LedgerTest => (
     )
     const hits = projects.flatMap((lines) => {
       const most = ceiling[lines[0]!]!
-      // If every contract costs exactly the ceiling, the ceiling applies per contract and not to the whole project.
+      // Normally a project's contracts are summed and compared with the ceiling (its budget or reference price). If
+      // every contract costs exactly the ceiling, assume that the ceiling is per contract and do not sum them.
       const price = getProjectPrice(
         book,
         lines,
@@ -139,7 +140,10 @@ export const splitPurchasesByPayeeTest: LedgerTest = {
   }),
 }
 
-/** Flags possible split purchases of the same subject. A ledger without dates is treated as a single period. */
+/**
+ * Flags purchases of the same goods or work that may have been split to stay under a spending limit. If the ledger has
+ * no dates, all its purchases are treated as falling in one period.
+ */
 export const splitPurchasesBySubjectTest: LedgerTest = {
   kinds: ['contracts'],
   reads: ['subject', 'amount'],

@@ -1,4 +1,4 @@
-// The rows that fail the most tests.
+// The page that ranks a ledger's rows by how many audit tests they fail.
 import type {Reader, Translate} from '#core'
 import {newId} from '#lib'
 import {buildPager, withQuery} from '#web'

@@ -1,4 +1,5 @@
-// Ranks the rows of a ledger by how many tests they fail in the latest run of each. Explained hits do not count.
+// Ranks a ledger's rows by how many audit tests flagged them, using each test's latest run. A flag that an auditor has
+// explained does not count.
 import {type Reader, yieldToEventLoop} from '#core'
 import type {LedgerTable} from '../ledger/tables.ts'
 import {applyExplanationsToResults, iterateUnexplainedRowGroups} from './explanation.ts'
@@ -46,8 +47,9 @@ export async function rankLedgerRows(db: Reader, ledger: LedgerTable) {
 }
 
 /**
- * Adds one point to each ledger row that this test flagged and no auditor explained. Returns two lookups by row number:
- * `fails` says whether the row was flagged, and `hitOf` returns its flagged item if that item is stored in full.
+ * Adds one point in `scores` to each ledger row that this test flagged, unless an auditor has explained the flag.
+ * Returns two functions that take a row number. `fails` says whether the row got a point, and `hitOf` returns the
+ * details of the flag if they were stored.
  */
 function addResultScores(result: ResultWithExplanations, scores: Uint8Array) {
   const bits = new Uint8Array((scores.length >> 3) + 1)

@@ -196,7 +196,8 @@ type Origin = Awaited<ReturnType<typeof loadOrigin>>
 const originPath = ({ledger, result}: Origin) => (result ? resultPath(ledger, result.id) : ledgerRowRankingPath(ledger))
 
 /**
- * Keeps the query string in the form's action, because it selects the hits and is needed to redisplay a rejected form.
+ * Makes the form post to the current URL, including its query string. The query identifies the selected flagged ledger
+ * items, which are needed to show the form again after an error.
  */
 const page = (_: Origin, __: Translate, ctx: Ctx) => ({action: `${ctx.path}${ctx.search}`})
 
@@ -252,7 +253,8 @@ export function explanationRoutes(router: Routes, deps: Deps): void {
 }
 
 /**
- * Loads the ledger and the result whose page the user came from. `result` is null if the user came from the ranking.
+ * Loads the ledger, and the ledger test result from whose page the user opened this form. `result` is null if the user
+ * came from the page that ranks the ledger's rows.
  */
 async function loadOrigin(ctx: Ctx, deps: Deps) {
   const data = await loadLedgerForTester(ctx, deps)

@@ -78,8 +78,8 @@ export const latestTestResults = <Result extends ResultCounts>(results: readonly
   ledgerTestKinds.flatMap((kind) => results.find((each) => each.kind === kind && each.hitCount !== null) ?? [])
 
 /**
- * Hashes a result with its explanations and its ledger's hashes. A working paper's sign-off covers the result through
- * this hash.
+ * Hashes a ledger test's result, the auditors' explanations and the ledger's own hashes. The hash is part of what is
+ * signed when a working paper with this result is signed off.
  */
 export function hashOfResult({fileHash, rowsHash}: LedgerTable, result: ResultWithExplanations): string {
   const {kind, parameters, hitCount, rowCount, amount, summary, hits, recordedAt, recordedByName} = result
@@ -155,8 +155,8 @@ export function formatHitCounts({kind, hitCount, rowCount, amount, review}: Resu
 type ResultCoverage = Pick<LedgerResultTable, 'kind' | 'coverage'>
 
 /**
- * Describes how many of the ledger's rows were tested and why the others were skipped. `tested` is null until the
- * coverage of an earlier release's result is backfilled.
+ * Describes how many of the ledger's rows were tested and why the others were skipped. Earlier releases did not store
+ * these counts, so `tested` is null for an old result until they are backfilled.
  */
 export function describeResultCoverage(ledger: LedgerTable, {kind, coverage}: ResultCoverage, t: Translate) {
   const rows = ledger.rowCount ?? 0

@@ -1,4 +1,5 @@
-// Completes a sample's parameters from stored data: the sign (`side`) used by an earlier draw, and the population size.
+// Fills in the sampling parameters that come from the database. One is the number of ledger rows to sample from. The
+// other is `side`: whether an earlier sample was drawn from positive or negative amounts.
 import {sql} from 'kysely'
 import type {Reader} from '#core'
 import {generateSampleSeed} from '../../fieldwork/paper/sample.ts'
@@ -44,7 +45,8 @@ async function resolveSampleSide(
   const stored = (await listLedgerResults(db, ledger.id)).map(parseAnalysisQuery)
   const first = stored.findLast((each) => each.kind === kind && each.parameters.seed === seed)
   if (first) return first.parameters.side
-  // API clients that never send `side` rely on a random sample being drawn from all rows.
+  // Samples are drawn from positive amounts by default. But API clients that never send the `side` field (positive or
+  // negative) expect a random sample to be drawn from all rows.
   return kind === 'random' && !knowsSides ? undefined : 'positive'
 }
 

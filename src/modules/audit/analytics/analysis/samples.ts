@@ -1,5 +1,6 @@
-// Draws reproducible samples from a ledger (docs/reference/sampling.md). Changing any step would stop stored samples
-// from being reproduced. Samples without a `side` must still be drawn from all rows, regardless of sign.
+// Draws reproducible samples from a ledger (docs/reference/sampling.md). Do not change the algorithm, or stored samples
+// could no longer be reproduced. `side` limits a sample to positive or negative amounts; a stored sample without it
+// must still be drawn from all rows.
 import {invalidField} from '#lib'
 import {drawSample} from '../../fieldwork/paper/sample.ts'
 import type {AnalysisParameters, BreakdownRow, LedgerHit, LedgerTestOutput, SampleKind} from './analysis.ts'
@@ -16,8 +17,9 @@ export const isRowExcludedBySign = (book: NumericLedger, side: AnalysisParameter
   side !== undefined && book.amount[line]! < 0 !== (side === 'negative')
 
 /**
- * Counts and sums the rows of one sign whose absolute amount is `least` or more. The loop makes no function calls,
- * because it runs several times per sample.
+ * Counts and sums a ledger's positive rows, or its negative rows if `side` is 'negative'. Only rows with an absolute
+ * amount of at least `least` are included. The loop avoids function calls for speed, because it runs several times for
+ * each sample.
  */
 function totalRowsFromAmount(
   {amount: amounts}: NumericLedger,
@@ -36,8 +38,9 @@ function totalRowsFromAmount(
 }
 
 /**
- * Returns the row count and amount of the population. Rows with a zero or missing amount count as positive, except in
- * monetary unit sampling, which cannot draw them.
+ * Returns the number and total amount of the ledger rows from which a sample is drawn. When positive rows are sampled,
+ * rows with a zero or missing amount are counted too. The exception is monetary unit sampling, which can never select
+ * them.
  */
 function measurePopulation(
   book: NumericLedger,
@@ -105,8 +108,8 @@ function drawStratifiedSample(book: NumericLedger, {size, seed, bounds, side}: A
 }
 
 /**
- * Allocates the sample size to strata: first `least` items each, then one at a time to the stratum that would have the
- * most money per item drawn.
+ * Decides how many items to sample from each stratum (group of ledger rows). Every stratum first gets `least` items, or
+ * all it has. Each remaining item goes to the stratum with the highest `amount / (drawn + 1)`.
  */
 function allocateToStrata(strata: readonly BreakdownRow[], size: number, least: number): Required<BreakdownRow>[] {
   const parts = strata.map((part) => ({...part, drawn: Math.min(part.count, least)}))
@@ -122,8 +125,9 @@ function allocateToStrata(strata: readonly BreakdownRow[], size: number, least: 
 }
 
 /**
- * Finds the rows at or above the sampling interval, which are all examined. Removing them shortens the interval, so
- * this repeats until no further row qualifies.
+ * Finds the ledger rows that are large enough to always be in a monetary unit sample. The threshold is the remaining
+ * total divided by the remaining sample size. Setting those rows aside lowers the threshold, so the search repeats
+ * until it finds no more.
  */
 function findHighValueRows(book: NumericLedger, side: AnalysisParameters['side'], total: number, size: number) {
   let full = {count: 0, amount: 0, from: 0}

@@ -1,7 +1,10 @@
 // A low-memory radix sort of ledger lines that yields to the event loop between passes.
 import {yieldToEventLoop} from '#core'
 
-/** A whole number for each line, or NaN where the row has none. Lines count from 1. */
+/**
+ * One numeric column of a ledger, indexed by line number starting at 1. Each value is a whole number, or NaN if it is
+ * missing.
+ */
 export type NumericColumnValues = Float32Array | Float64Array
 
 /**

@@ -58,7 +58,8 @@ export function parseAwardCell(cell: string, budget: number | null): Award[] {
   const isWinner = (phrase: string) => ordinal.test(phrase) || seller.test(phrase)
   const [first, ...others] = pieces
   const lacksPrice = marked.pieces[0]?.before && isWinner(marked.rest)
-  // A second price without a second winner is ambiguous: it may be a tax, a unit rate or a negotiated price.
+  // Leave the amount empty unless each price in the cell can be paired with a winning bidder. A second price with no
+  // bidder before it could be a tax, a unit rate or a negotiated price.
   if (!first || lacksPrice || !others.every(({before}) => isWinner(before)))
     return [{party: nameIn(first?.before ?? trimmed(text)), amount: null}]
   return pieces.map(({before, value}) => ({party: nameIn(before || marked.rest), amount: readLedgerAmount(value)}))
@@ -79,7 +80,8 @@ type Contract = {number: string | null; day: Day | null | undefined}
 export function parseContractCell(cell: string): Contract[] {
   if (cell.length > maxCellLength) return [{number: null, day: null}]
   const {pieces, rest} = splitAtMatches(cleanLines(cell), day)
-  // The document type stays in the number, because purchase orders and hire orders are numbered separately.
+  // Keep a prefix such as 'purchase order' as part of the contract number. Purchase orders and hire orders are numbered
+  // separately, so the digits alone are not unique.
   const numberIn = (phrase: string) =>
     trimmed(
       arabicDigits(phrase)

@@ -4,9 +4,9 @@ import type {Column, ImportTableDefinition, KnownLayout} from '#lib/tables'
 import {type LedgerField, type LedgerKind, maxLedgerRows} from './ledger.ts'
 
 /**
- * The columns that a ledger file can have. A balance may be split into debit and credit columns, and a document number
- * may have a separate `book` number. e-GP has two columns each for office and method. In form สขร.1, `award` holds
- * winner and price, and `contract` holds number and date.
+ * The columns that an imported ledger can have. A balance may be split into debit and credit, and a document number may
+ * have a separate `book` number. Exports of e-GP, the government procurement system, add `subOffice` and `methodGroup`.
+ * In the procurement form สขร.1, `award` holds the winner and price, and `contract` the contract's number and date.
  */
 export type LedgerImportField =
   | LedgerField

@@ -134,8 +134,8 @@ async function readFile(deps: Deps, {id, kind, title, engagementId}: LedgerTable
 }
 
 function validateParsedLedger({reading, fields, pieces}: ParsedLedger): CellProblem[] {
-  // The import may have asked the user a question about the table's title. Until it is answered, the columns are
-  // unknown, so missing amount columns are not reported.
+  // No sheet may have been read yet, because the user still has to answer a question about the table's title. The
+  // columns are unknown until then, so do not report that the amount columns are missing.
   const isWaiting = reading.sheets.length === 0 && listUnansweredImportQuestions(reading).length > 0
   if (reading.problems.length > 0 || isWaiting) return reading.problems
   const hasAmounts = fields.some((field) => field === 'amount' || field === 'debit' || field === 'credit')

@@ -1,4 +1,5 @@
-// A ledger: all rows of one of an agency's books, as the population of tests and samples.
+// A ledger holds all rows of one of an agency's accounting books, such as its payments or contracts. Auditors run tests
+// on these rows and draw samples from them.
 
 import {readJson} from '#lib'
 import {engagementPath} from '../../fieldwork/engagement/engagement.ts'
@@ -43,8 +44,8 @@ export const parseLedgerFields = ({fields}: {fields: string | null}): LedgerFiel
   readJson<LedgerField[]>(fields ?? '[]')
 
 /**
- * Returns the field summed for reconciliation. A ledger with debits uses them, because debits and credits would cancel
- * out.
+ * Returns the ledger field whose sum is compared with the control total. If the ledger has a debit column, only debits
+ * are summed, because debits and credits together would cancel out.
  */
 export const getLedgerReconciliationField = (fields: readonly LedgerField[]) =>
   fields.includes('debit') ? 'debit' : 'amount'

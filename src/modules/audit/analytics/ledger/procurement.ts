@@ -41,8 +41,8 @@ export function parseContractStatus(text: string): number {
 }
 
 /**
- * Returns whether a reference is a real project number. The list for the integrity assessment (ITA) may instead explain
- * why there is none, citing a circular such as ว 322.
+ * Whether a cell holds a real procurement project number. In the purchase lists made for the integrity assessment
+ * (ITA), the cell may instead explain why there is no number, for example by citing circular ว 322.
  */
 export const isProjectNumber = (reference: string): boolean =>
   /[1-9]/.test(reference) && !/ไม่|ยกเว้น|ต่ำกว่า|ว\.? ?\d+\)?$/.test(reference)

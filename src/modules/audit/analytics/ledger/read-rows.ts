@@ -26,8 +26,8 @@ export type ParsedLedgerRow = Omit<NewLedgerRow, 'ledgerId' | 'line'>
 export type LedgerParseOptions = {kind: LedgerKind; target?: ImportTarget; answers: ImportAnswers; today: Day}
 
 /**
- * A parsed ledger file. `pieces` are packed chunks of `ParsedLedgerRow`. `turned` lists the columns written as negative
- * throughout, whose signs the caller must still reverse.
+ * A parsed ledger file. `pieces` holds its rows (`ParsedLedgerRow`), packed into binary chunks. `turned` lists the
+ * columns in which the file writes all amounts as negative numbers. The caller must still reverse those signs.
  */
 export type ParsedLedger = {
   kind: LedgerKind
@@ -45,7 +45,8 @@ export function parseLedgerRows(
   sheets: readonly Sheet[],
   {kind: chosen, target = {}, answers, today}: LedgerParseOptions,
 ): ParsedLedger {
-  // The upload form defaults to `payments`, so a recognised procurement layout overrides that choice.
+  // `payments` is the upload form's default, so the user may not have chosen it deliberately. If the file has a known
+  // procurement layout, import it as `contracts` instead.
   const kind = chosen === 'payments' && hasKnownLayout(sheets, ledgerImportForm('contracts')) ? 'contracts' : chosen
   const form = {...ledgerImportForm(kind), target}
   const rowOf = rowMaker(kind, new Map(form.columns.map(({heading, field}) => [heading, field])))
@@ -219,8 +220,8 @@ const formatBuyerName = (subOffice: string, office = ''): string =>
   truncate(subOffice.includes(office) ? subOffice : `${subOffice} ${office}`)
 
 /**
- * Splits a row with combined cells into one row per winning bidder. A value in its own column takes precedence over a
- * value from a combined cell.
+ * Splits an imported purchase into one ledger row per winning bidder, for files that list the winners and their prices
+ * together in one cell. If a value such as the amount also has a column of its own, that column is used instead.
  */
 function splitRowByWinner(row: ParsedLedgerRow, {values, written}: TableRow<LedgerImportField>): ParsedLedgerRow[] {
   const awards = values.award

@@ -37,8 +37,9 @@ export function describeItemExceptions({sheet}: SampleExamination, item: TickShe
 }
 
 /**
- * Summarises the results of each check. A check completed for all items of a random sample also gets its own upper
- * error limit.
+ * Returns one summary line for each check that the auditor applied to the sampled items, with its passes and failures.
+ * If the sample is random and every item was checked, the line also gives the statistical upper limit of the error
+ * rate.
  */
 export function describeSampleChecks(examination: SampleExamination, t: Translate): string[] {
   const {sample, sheet} = examination

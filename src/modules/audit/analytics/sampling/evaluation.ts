@@ -92,8 +92,8 @@ export function projectItemFailures(
   const total = (count * n) / items.length
   const figures = {unit: 'items', total, found, projected: (total * found) / n, understated: null} as const
   if (items.length === count) return {...figures, basis: 'census', upper: found} as const
-  // If the checks do not apply to some items, the size of the applicable population is only an estimate, so the
-  // binomial limit is used.
+  // The hypergeometric error limit needs the exact size of the population. If the checks did not apply to some sampled
+  // items, that size can only be estimated, so use the binomial limit instead.
   return n < items.length
     ? ({
         ...figures,
@@ -115,8 +115,8 @@ function projectMonetaryError(examination: SampleExamination): Figures {
 }
 
 /**
- * Selects the function for the upper error rate. A random sample's size is corrected for a finite population, so its
- * upper limit must be too.
+ * Chooses the formula for the upper confidence limit of the error rate. A random sample's size was calculated for a
+ * finite population, so its limit must use the population size too. Other samples use the binomial formula.
  */
 const selectUpperRate = ({kind, strata: [all]}: DrawnSample): typeof upperErrorLimitByDistribution.binomial =>
   kind === 'random' && all
@@ -141,7 +141,8 @@ function project(
   const rest = total - worth(inFull)
   const n = sumCounts([...drawn].map(({draws}) => draws))
   const byMoney = sample.kind === 'monetary'
-  // Each draw's contribution to the projected error.
+  // Scale up the error in each sampled item to the part of the population that it represents. An item that was drawn
+  // twice counts twice.
   const shares = strata.flatMap(({count, items}) =>
     items.flatMap((item) => {
       const weight = byMoney ? rest / n / worth([item]) : count / items.length

@@ -75,7 +75,8 @@ function attributeSize(last: number, {confidence, tolerable, expected, populatio
   while (n <= last) {
     const k = expectedDeviations ?? percentRoundedUp(n, expected)
     if (isEnough(n, k)) break
-    // Skip the next 16 sizes if even the largest of them is too small for the current number of expected deviations.
+    // Speed up the search for the sample size by looking 16 sizes ahead. If even that size is too small for `k`
+    // expected deviations, skip all the sizes up to it.
     const ahead = Math.min(n + 16, last)
     n = (isEnough(ahead, k) ? n : ahead) + 1
   }

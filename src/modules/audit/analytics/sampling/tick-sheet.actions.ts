@@ -156,13 +156,17 @@ function ticksPayload(sheet: TickSheet, items: readonly TickSheetItem[]) {
   return ticks.length > 0 ? {ticks} : {}
 }
 
-/** The fields of the working paper that a tick sheet writes into when it is concluded. */
+/**
+ * The working paper fields that receive generated text when the auditor concludes a tick sheet (the checklist for
+ * testing a sample's items).
+ */
 const conclusionParts = ['result', 'conclusion'] as const
 type Texts = Record<(typeof conclusionParts)[number], string>
 
 /**
- * Replaces the text that the tick sheet earlier wrote into the working paper, and keeps the auditor's own text. If the
- * auditor has edited the earlier generated text, that text stays too, and `hasRemnants` is true.
+ * Updates the result and conclusion that a tick sheet (the record of checks on a sample) writes into its working paper.
+ * The auditor's own text is kept. If the auditor edited the previously generated text, the new text is appended
+ * instead, and `hasRemnants` is true.
  */
 function replaceGeneratedText(paper: WorkingPaperTable, {concluded}: TickSheet, texts: Texts) {
   const changes: Partial<WorkingPaperTable> = {}
@@ -215,8 +219,8 @@ export async function concludeTickSheet(tx: Tx, ref: SheetRef, version: number) 
   if (!evaluation) throw conflict(`sampling.obstacle.${findEvaluationObstacle(locked)}`)
   if (isTickSheetConcluded(sheet)) throw conflict('sampling.problem.concluded')
   const name = locked.samples.length > 1 ? [sheet.title] : []
-  // Normalise the generated texts in the same way as the working paper's edit form does. Otherwise saving that form
-  // would alter them, and they could no longer be found and replaced when the sheet is concluded again.
+  // When the sample is concluded again, these generated texts must be found in the working paper and replaced.
+  // Normalise them as the paper's edit form does, so that saving that form does not alter them.
   const texts = {
     result: cleanLines(
       [

@@ -90,8 +90,9 @@ export function replaceTickSheet(paper: WithSheets, key: string, sheet: TickShee
 }
 
 /**
- * Hashes all the data that a tick sheet's conclusion depends on. The hash also represents the sheet in the content that
- * a sign-off covers.
+ * Hashes the inputs and results of a tick sheet, the checklist on which sampled items are tested. A different hash
+ * shows that the sheet's conclusion is outdated. A sign-off of the working paper also covers the sheet through this
+ * hash.
  */
 export const hashTickSheet = ({title, checks, measure, confidence, tolerable, bookValue, ticks}: TickSheet): string =>
   hash('sha256', JSON.stringify([title, checks, measure, confidence, tolerable, bookValue, ticks]))

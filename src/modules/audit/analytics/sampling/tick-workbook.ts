@@ -58,8 +58,9 @@ const codeColumn: Column = {...column('code', 'text'), needed: true, key: true}
 const digest = (value: unknown) => hash('sha256', JSON.stringify(value)).slice(0, 8)
 
 /**
- * Builds the code that identifies an item's workbook row. The code depends on the working paper and the checks, so rows
- * may be reordered and another sheet's file is rejected.
+ * Builds the code that identifies a sampled item's row in an exported workbook, so that users can reorder the rows
+ * before importing it again. The code includes a hash of the working paper's ID and the sheet's checks. A workbook
+ * exported from a different sheet is therefore rejected.
  */
 const itemCode = (paperId: string, {key, checks}: TickSheet, {number, cells}: TickSheetItem) =>
   `R${number}x${digest([paperId, key, checks, cells])}`

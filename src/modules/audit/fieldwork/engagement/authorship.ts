@@ -1,4 +1,5 @@
-// Who writes the letters and memoranda of an engagement.
+// Checks who may write an audit engagement's letters and memoranda: the head of the audit unit and the members of the
+// engagement's team.
 import {type Action, type Caller, can, type Deps, type Reader} from '#core'
 import {forbidden, orNotFound} from '#lib'
 import {isTeamMember} from '../team/team.store.ts'

@@ -43,8 +43,8 @@ export async function loadEngagementCorrectionValues(db: Reader, row: Engagement
     // Only an approval recorded from paper can be corrected. An on-screen signature already has the correct date.
     programmeApprovedOn: approval?.signedOn ?? null,
     signer: approval?.name ?? null,
-    // If the start of fieldwork was entered later from a paper document, this form does not offer its date. The
-    // 'recorded from paper' entry shows the same date, so the date is corrected there.
+    // Leave the fieldwork start date out of this form if it was entered from a paper document. That document's
+    // 'recorded from paper' entry holds the same date, so the user corrects it there.
     startedOn: marks.some(({act}) => act === 'fieldwork-begun') ? null : row.startedOn,
     draftLetter: findAutomaticDistributionEntry(sent, 'draft-report')?.letter ?? null,
   }

@@ -24,14 +24,14 @@ export const deriveStateFromDates = (row: EngagementTable): EngagementState =>
   ) ?? 'planned'
 
 /**
- * The columns cleared when the notice is withdrawn. A signed work programme takes effect with the notice, so its
- * approval is cleared too.
+ * The columns to clear when the letter that notified the agency of the audit is withdrawn. The work programme's
+ * approval date is cleared too, because that approval takes effect only with the notice.
  */
 const clearedNoticeColumns = {notifiedOn: null, noticeLetter: null, programmeApprovedOn: null}
 
 /**
- * For each status, the columns that are cleared when the last step is withdrawn. A submitted report has no entry,
- * because it is recalled instead.
+ * For each engagement status, the columns to clear when the step that led to it is undone. Submitting the report is not
+ * listed, because that is undone by recalling the approval request.
  */
 export const columnsClearedOnWithdrawal: Partial<Record<EngagementState, Partial<EngagementTable>>> = {
   notified: clearedNoticeColumns,

@@ -5,7 +5,10 @@ import type {EngagementTable} from './tables.ts'
 
 export type EarlierEngagement = Pick<EngagementTable, 'id' | 'title' | 'fiscalYear' | 'number'>
 
-/** The table in which the earlier engagement must have rows to copy. */
+/**
+ * The tables whose rows can be copied from an earlier audit engagement: its audit procedures, and its risk and control
+ * matrix.
+ */
 type CopyableTable = 'auditProcedure' | 'matrixRow'
 
 /** The unit's earlier engagements that were not cancelled, the latest first. */
@@ -34,8 +37,9 @@ export const earlierEngagementQuery = (db: Reader, engagement: EngagementTable, 
     .limit(sql.lit(1))
 
 /**
- * Builds an SQL condition for engagements on the same subject. They are planned for or linked to the same auditable
- * area (copied from another year or entered again), or have the same title and agency.
+ * Builds an SQL condition for engagements that audit the same thing as this one. They match if they have the same title
+ * and agency, or are planned for or linked to the same auditable area. Two areas are the same if one was copied from
+ * the other for a new year, or if their name and agency match.
  */
 export function buildSameAuditSubjectCondition(db: Reader, {unitId, planItemId, agencyId, title}: EngagementTable) {
   const auditableAreas = db

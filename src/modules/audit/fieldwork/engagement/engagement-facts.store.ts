@@ -52,8 +52,8 @@ export async function loadEngagementFacts(
   }
   return rows.map((row) => {
     const cancelledOn = cancellationBy(row, at.day)
-    // A plan version that drops an audit cancels the engagement on the same date, so also check the plan of the day
-    // before.
+    // For a cancelled engagement, also check the audit plan in force on the day before the cancellation. A plan
+    // revision that drops an audit cancels its engagement on the same day, so that day's plan no longer lists it.
     const planDays = cancelledOn ? [addDays(cancelledOn, -1), cancelledOn] : [at.day]
     return {
       engagement: row,

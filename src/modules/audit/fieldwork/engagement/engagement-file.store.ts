@@ -98,7 +98,9 @@ export type EngagementDetailRow = {
   whoName: string | null
   fromDay: string | null
   toDay: string | null
-  /** The row's number. Depending on `kind`: the sort position, person-days, minutes worked or report version. */
+  /**
+   * A numeric value whose meaning depends on `kind`: a sort position, person-days, minutes worked or a report version.
+   */
   amount: number | null
   version: number | null
 }

@@ -107,7 +107,10 @@ const yearsSkipScanSql = (index: string) => `select year from (
     from years where years.year is not null
   ) select year from years) where year is not null`
 
-/** The statement that lists the years of the reader's engagements, with its values. */
+/**
+ * Builds the SQL query, with its parameters, that lists the fiscal years of the audit engagements that the user may
+ * read.
+ */
 function buildYearsQuery(db: Reader, {condition: [where, ...values], index}: AccessCondition): Condition {
   if (index !== '' && !isDatabaseServer(db)) return [yearsSkipScanSql(index), ...values, ...values]
   return [`select distinct fiscal_year as year from engagement${index} where ${where}`, ...values]
@@ -130,15 +133,18 @@ const unopenedWhere = `annual_audit_plan.unit_id = ? and annual_audit_plan.fisca
   and not exists (select 1 from plan_drop join plan_edition as its on its.id = plan_drop.edition_id
     where plan_drop.lineage_id = plan_item.lineage_id and its.state = 'approved')`
 
-/** Page-level values repeated in every row of the list, to save round trips to the database server. */
+/**
+ * Values for the whole list page, such as the number of plan items without an engagement (`unopened`). The query
+ * repeats them in every row, to avoid extra round trips to the database.
+ */
 type PageSummaryColumns = {years: string; unopened: number}
 
 type PageCursor = {before: string | null; limit: number}
 
 /**
- * Lists one page of a year's engagements that the user may read, latest first, after the cursor `before`. `units` are
- * the audit units that the user belongs to or oversees. `planning` is the unit whose plan items without an engagement
- * are counted.
+ * Lists one page of a year's audit engagements that the user may read, newest first, with IDs below `before`. `units`
+ * are the audit units that the user belongs to or oversees. The query also counts the planned audits of the unit
+ * `planning` that have no engagement yet.
  */
 export async function listEngagements(
   db: Reader,

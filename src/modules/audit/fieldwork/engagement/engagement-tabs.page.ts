@@ -1,4 +1,5 @@
-// The tabs of an engagement. Three are panels of its own page; the others are pages, which show the same bar.
+// The tab bar of an engagement. The overview, plan and history tabs switch panels within the engagement's main page.
+// The other tabs link to separate pages that show the same bar.
 import type {PageViewerContext} from '#web'
 import {canInspectFindings} from '../team/finding-access.ts'
 import {engagementPath, isConsulting} from './engagement.ts'

@@ -125,8 +125,8 @@ export const isReportSent = ({engagement, small}: EngagementWithRelatedRecords):
   isReportedOnPaper(engagement) || small.distribution.some(({whoName}) => whoName === 'report')
 
 /**
- * Returns whether the final report may be entered as a scan, skipping the remaining workflow checks. This is allowed
- * only during fieldwork, for an audit with a sign-off that was given on paper and with no active findings in Mukda.
+ * Whether the user may upload a scan of the final report and skip the remaining workflow checks. The audit must be in
+ * fieldwork and have a sign-off that was given on paper. Any findings entered in Mukda must have been withdrawn.
  */
 export const canRecordScannedReport = ({engagement, signOffs, findings}: EngagementWithRelatedRecords): boolean =>
   engagement.state === 'fieldwork' &&

@@ -56,7 +56,8 @@ export function buildEngagementRuleOccurrences(
           return {key: id, facts: {[from]: neverBegan ? null : arisesOn, [done]: settledOn}}
         }),
     )
-  // A cancellation ends the duty to report, but a report that was already overdue stays a breach.
+  // A cancelled audit no longer needs a report. But if the report was already overdue when the audit was cancelled, the
+  // missed deadline remains a breach.
   if (cancelledOn && fieldworkEndedOn) {
     const wasOverdue = (reportDeadline(fieldworkEndedOn) ?? cancelledOn) < cancelledOn
     occurrences[reportDeadlineRule] = [

@@ -39,7 +39,7 @@ export type EngagementWithRelatedRecords = {
   papers: EngagementWorkingPaper[]
   findings: (FindingTable & FindingResponseSummary)[]
   signOffs: SignOffTable[]
-  /** The impairments of those who are on the team today or will join it. */
+  /** The threats to independence of the team's current and future members. */
   impairments: Impairment[]
 }
 
@@ -147,8 +147,9 @@ export const listTeamOnDate = (
   member.filter(({fromDay, toDay}) => (fromDay ?? '') <= day && (toDay === null || day <= toDay)).sort(compareLeadFirst)
 
 /**
- * Lists the auditors that a notice dated `day` announces, lead first: the team on the audit's first day, and members
- * who join later for scheduled days. `toDay` is set only for a member who leaves before the audit's last day.
+ * Lists the auditors to name in an audit notice dated `day`, with the lead auditor first. They are the team on the
+ * audit's first day, plus anyone scheduled to join later. `toDay` is set only for a member who leaves before the
+ * audit's last day.
  */
 export function listAuditorsNamedInNotice(
   {engagement, small}: Pick<EngagementWithRelatedRecords, 'engagement' | 'small'>,

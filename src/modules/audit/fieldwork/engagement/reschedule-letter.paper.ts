@@ -27,7 +27,8 @@ export async function compareNotifiedDates(db: Reader, engagement: EngagementTab
   const period = await formatAuditPeriod(db, engagement)
   const {periods} = (await loadLastEditionModel<{periods: Record<string, string>}>(db, rescheduleLetterKind, id)) ?? {}
   const last = periods && (await listDistributions(db, id)).findLast((entry) => entry.id in periods)
-  // Notices archived by earlier Mukda releases have the audit period only in their first paragraph.
+  // Check whether the audit dates differ from those in the archived notice. Notices from earlier Mukda releases have no
+  // `period` property, so their opening paragraph is searched instead.
   const isMoved = period !== null && !(notice.period ?? notice.opening).includes(period)
   const edition = last ? Object.keys(periods).indexOf(last.id) + 1 : null
   return {

@@ -17,7 +17,10 @@ import {engagementPath, isEngagementOver} from './engagement.ts'
 import {listWorkingPaperStates} from './engagement-facts.store.ts'
 import {governorReferralRules, reportDeadlineRule, seriousFindingRule} from './occurrences.ts'
 
-/** For each compliance fact, the section of the engagement's page where it is entered until the report is submitted. */
+/**
+ * Maps a value that compliance rules check, such as `hasScope`, to the section of the engagement's page where users
+ * fill it in. These sections can be edited only until the report is submitted.
+ */
 const sections: Record<string, string> = {
   hasObjectives: '#objectives',
   hasScope: '#plan',
@@ -60,8 +63,8 @@ async function findFactForm(
 }
 
 /**
- * Returns the path of the referral form for a compliance result. A result stored by an earlier release names no
- * referral, so the first unsettled referral is used.
+ * Returns the path of the form for the referral to the governor that a compliance result is about. Results saved by
+ * older Mukda versions do not identify the referral. For those, the first unresolved referral is used.
  */
 async function findReferralForm(id: string, kind: string, {deps, occurrence}: FormToFixBreachContext): Promise<string> {
   const all = occurrence ? [] : (await listEngagementReferrals(deps.db, [id])).filter((each) => each.kind === kind)
@@ -93,9 +96,9 @@ async function formPath(engagement: EngagementRow, context: FormToFixBreachConte
 }
 
 /**
- * Returns the path of the form that resolves an impairment of an auditor's independence, normally by removing the
- * auditor from the team. For the chief audit executive, it is the form to disclose the impairment, unless the
- * impairment falls under the one-year cooling-off rule.
+ * Returns the path of the form that fixes an auditor's lack of independence. Normally, this form removes the auditor
+ * from the team. The chief audit executive instead gets the form to disclose their own impairment, unless it breaks the
+ * one-year cooling-off rule.
  */
 async function teamForm(engagement: EngagementRow, fact: string, {deps: {db, clock}, caller}: FormToFixBreachContext) {
   const today = clock.today()

@@ -27,8 +27,8 @@ const formatControl = ({control}: MatrixRowContent, t: Translate): string =>
   control === null ? t('matrix.standing.no-control') : t('matrix.controlIs', {control})
 
 /**
- * Builds the choices for copying from the library: the list of subjects, and the selected subject's entries, all
- * preselected.
+ * Lists the template rows that the user can copy into a risk and control matrix. The user first picks a subject, and
+ * all of that subject's rows are then preselected.
  */
 function libraryOffer(
   file: EngagementWithRelatedRecords,
@@ -58,8 +58,8 @@ function libraryOffer(
 }
 
 /**
- * Builds the choices for copying from earlier engagements. The rows of the most closely related engagement are
- * preselected.
+ * Lists the rows of earlier engagements' risk and control matrices that the user can copy into this one. Rows from the
+ * most closely related engagement are preselected.
  */
 function earlierOffer(
   file: EngagementWithRelatedRecords,

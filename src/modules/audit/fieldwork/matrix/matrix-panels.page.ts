@@ -38,7 +38,10 @@ export const loadFindingMatrixPanels: PanelLoader = async ({db}, {ability}, {sub
   return [{view: 'audit/matrix/_finding', model}]
 }
 
-/** Builds the view of the control gaps as the report states them. Returns null for an engagement without a matrix. */
+/**
+ * Builds the view model of the gaps in internal control, as the audit report states them. Returns null if the
+ * engagement has no risk and control matrix.
+ */
 export const buildControlGapsView = (
   {engagement, matrix, findings}: EngagementWithRelatedRecords,
   t: Translate,

@@ -1,4 +1,4 @@
-// The fields of a row, in a matrix as well as in the library.
+// The form fields for one row of a risk and control matrix. The library of reusable rows uses the same fields.
 
 import {z} from 'zod'
 import {field} from '#web'

@@ -87,9 +87,9 @@ export async function unlinkProcedure(
 }
 
 /**
- * An earlier engagement with its risk and control matrix. `same` says why it is offered: it has the same auditable area
- * ('thing'), title or agency as the current engagement, or the user chose it. The labels are the messages
- * `matrix.earlier.<same>`.
+ * An earlier engagement whose risk and control matrix is offered to the user. `same` names what it shares with the
+ * current engagement: the auditable area ('thing'), the title or the agency. It is 'chosen' if the user picked the
+ * engagement. The labels are the messages `matrix.earlier.<same>`.
  */
 export type EarlierMatrix = EarlierEngagement & {same: 'thing' | 'title' | 'agency' | 'chosen'; matrix: MatrixRow[]}
 
@@ -111,8 +111,8 @@ export async function loadRelatedEarlierMatrices(db: Reader, engagement: Engagem
 }
 
 /**
- * Lists the latest earlier engagements that have a matrix. The auditor chooses among them, because the same subject can
- * have different titles.
+ * Lists recent earlier engagements whose risk and control matrix can be copied. The auditor must pick one by hand,
+ * because audits of the same subject can have different titles.
  */
 export const listEngagementsWithMatrix = (db: Reader, engagement: EngagementTable): Promise<EarlierEngagement[]> =>
   earlierEngagementQuery(db, engagement, 'matrixRow').limit(sql.lit(60)).execute()

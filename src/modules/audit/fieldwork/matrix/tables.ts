@@ -31,8 +31,8 @@ export type MatrixRowContent = {
 export type TestResult = 'effective' | 'in-part' | 'failed' | 'not-tested'
 
 /**
- * A row of an engagement's matrix. `hands` lists its authors' account ids as JSON. `resultNote` is kept when the result
- * is cleared, for the auditor who records the next result.
+ * A row of an engagement's risk and control matrix. `hands` lists its authors' account ids as JSON. When the test
+ * result is cleared, `resultNote` is kept so that the next auditor to record a result can see it.
  */
 export type MatrixRowTable = MatrixRowContent & {
   id: string
@@ -57,6 +57,6 @@ export type MatrixLinkTable = {
   findingId: string | null
 }
 
-/** A row that the unit has added to the library. */
+/** A reusable row for risk and control matrices, which the audit unit has saved in its template library. */
 export type MatrixTemplateTable = AuditRecordedColumns &
   MatrixRowContent & {id: string; unitId: string; withdrawn: number; version: number}

@@ -168,7 +168,7 @@ const indexTable = (rows: readonly ListedWorkingPaper[]): DocumentBlock => ({
   ]),
 })
 
-/** The sample as a table, to be used on site. */
+/** Builds a printable table of the sampled items, with a column for the auditor to note results during fieldwork. */
 export function buildSamplePrint({engagement, paper}: WorkingPaperDetails, sample: Sample, unitName: string) {
   return {
     title: `${t('paper.sample.one')} ${paper.reference}`,

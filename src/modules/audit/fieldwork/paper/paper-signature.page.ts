@@ -64,7 +64,8 @@ export const formatSampleSummary = ({count, size, method, seed}: Sample, t: Tran
   t('paper.sample.line', {count, size, seed, method: t(`paper.sample.method.${method}`)})
 
 /**
- * Lists the review methods for a working paper: whether each is available and why, and which method this user can use.
+ * Builds a display row for each way to review a working paper: by a colleague, by a peer reviewer or by self-check.
+ * Each row says whether that method is available and why. The method that this user can use is marked.
  */
 export function reviewMethodRows(
   {asked: params, paper}: Pick<WorkingPaperDetails, 'asked' | 'paper'>,

@@ -13,7 +13,10 @@ import {maxPopulationLines, type Sample} from './sample.ts'
 
 export type SamplePopulation = Pick<Sample, 'count' | 'population' | 'source' | 'lines'>
 
-/** A population that was typed into the form. */
+/**
+ * Reads the population to be sampled from the form. The user enters either the number of items, or the items
+ * themselves, one per line.
+ */
 export const readSamplePopulationFromForm = ({population, count, lines}: SampleInput): SamplePopulation =>
   population === 'numbers'
     ? {population, count: count ?? 0, source: null, lines: null}
@@ -30,9 +33,9 @@ function withValidatedCount(
 }
 
 /**
- * Defines how a sample's population is imported from a workbook: from the column with this heading, or from the first
- * column if `heading` is empty. The import's name includes the heading, so that answers saved for one column are not
- * applied to another.
+ * Defines the workbook import for the list of items from which an audit sample is drawn. The items come from the column
+ * titled `heading`, or from the first column if `heading` is empty. The user's import choices are saved under the
+ * import's name, so the name includes the heading to keep different columns apart.
  */
 export const buildPopulationImportForm = (heading: string): ImportTableDefinition => ({
   name: `population:${normaliseForMatching(heading)}`,

@@ -19,8 +19,8 @@ type DrawOptions = Pick<Sample, 'method' | 'seed' | 'plan'> & {size: number | nu
 type SampleParams = SamplePopulation & DrawOptions
 
 /**
- * Defines the import that draws a sample from a population in an uploaded file. `about.drawing` holds the form's other
- * values as JSON.
+ * Creates the import handler that draws an audit sample from the rows of an uploaded file. `about.drawing` holds the
+ * sampling options from the upload form as JSON.
  * @throws Refusal not-found, forbidden
  */
 export async function createPopulationImportHandler(

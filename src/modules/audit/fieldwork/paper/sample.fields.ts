@@ -10,7 +10,7 @@ import {maxPopulationLines, maxPopulationSize, sampleMethods} from './sample.ts'
 
 const texts = (name: string) => ({label: `paper.sample.${name}`, help: `paper.sample.${name}Help`})
 
-/** The lines that are not blank, trimmed. */
+/** A schema that splits a textarea's value into trimmed lines and drops the blank ones. */
 const lines = z
   .string()
   .nullish()

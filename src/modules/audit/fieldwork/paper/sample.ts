@@ -17,7 +17,10 @@ export const maxPopulationLines = 50_000
 
 export type SampleDrawParams = {count: number; size: number; method: SampleMethod; seed: string}
 
-/** The sample as a working paper stores it. `lines` is the population, if it was given line by line. */
+/**
+ * An audit sample as stored in a working paper. If the auditor supplied a list of items to sample from, `lines` holds
+ * that whole list.
+ */
 export type Sample = SampleDrawParams & {
   population: 'numbers' | 'list' | 'workbook'
   /** The file and column the population was read from. */

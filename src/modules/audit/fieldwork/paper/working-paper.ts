@@ -127,7 +127,8 @@ export function serialiseWorkingPaperForSigning(paper: WorkingPaperTable, eviden
     procedureId,
     purpose,
     source,
-    // The population's lines are omitted, because `populationHash` represents them.
+    // Leave out the full list of items from which the sample was drawn. The signature still covers that list through
+    // `populationHash`.
     sample: sample && {...sample, lines: null},
     ...(paper.ledgerResults && {results: parseAttachedLedgerResults(paper)}),
     ...(paper.tickSheets && {

@@ -1,4 +1,5 @@
-// The library of procedures by subject: programmes take procedures from it, and add new ones.
+// URL paths and filters for the library of reusable audit procedures, which is organised by subject. Auditors copy
+// procedures from it into a work programme, and can add new ones to it.
 export const procedureLibraryPath = '/audit/procedures'
 export const procedureTemplatePath = (id: string): string => `${procedureLibraryPath}/${id}`
 

@@ -73,8 +73,8 @@ function requireOpen({engagement}: EngagementWithDetails): void {
 }
 
 /**
- * The work programme of an engagement: its procedures, taken from the library or an earlier programme, its signatures
- * and its prints.
+ * Registers the routes for viewing, editing, signing and printing an engagement's work programme (its list of audit
+ * procedures). Procedures can be copied from the library or from an earlier programme.
  */
 export function programmeRoutes(router: Routes, deps: Deps): void {
   router.get(base, (ctx) => showProgramme(ctx, deps))
@@ -249,8 +249,8 @@ async function loadOfferedTemplates(ctx: Ctx, {db}: Deps) {
 }
 
 /**
- * Loads the work programme for the review forms. The returned `reviewWay` throws if no review method is available to
- * the user, so that the form is never shown.
+ * Loads the data for the forms that review a work programme. The result's `reviewWay()` returns how this user may
+ * review it. If the user may not, the call throws, which stops the form from being shown.
  */
 async function loadForReview(ctx: Ctx, deps: Deps) {
   const {engagement, file} = await loadEngagementWithDetails(ctx, deps)

@@ -1,4 +1,5 @@
-// The work programme: what its signatures cover, and whether they are valid for the present text.
+// Defines which parts of an audit's work programme are signed, and checks whether those parts have changed since they
+// were signed.
 
 import {z} from 'zod'
 import {createImmutableJsonReader} from '#lib'
@@ -55,8 +56,8 @@ export function findProgrammeApproval(signed: SignableProgramme): SignOffTable |
 export const isProgrammeApproved = (signed: SignableProgramme): boolean => findProgrammeApproval(signed) !== undefined
 
 /**
- * Whether the matrix is unchanged since the work programme was last approved. Also true if the engagement never had a
- * matrix.
+ * Whether the engagement's risk and control matrix is unchanged since its work programme was last approved. Also true
+ * if the engagement never had such a matrix.
  */
 export function isMatrixApproved(signed: SignableProgramme): boolean {
   const approved = readSignedProgramme(listApprovals(signed).at(-1)?.content ?? '[]')

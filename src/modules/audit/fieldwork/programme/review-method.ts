@@ -21,7 +21,10 @@ export type ReviewerEligibilityParams = {
   today: Day
   /** The number of days that a preparer must wait before a self-check. The office sets it. */
   secondLookDays: number
-  /** How many auditors are missing from `auditors` because their objectivity is impaired. */
+  /**
+   * The number of auditors who were excluded from `auditors`, and so cannot review, because their objectivity is
+   * impaired.
+   */
   barred?: number
   /** How many auditors are missing from `auditors` because they have no account with an auditor's role. */
   withoutAccount?: number

@@ -37,8 +37,9 @@ export async function findReportSentToAgency(db: Reader, id: string) {
   if (!engagement || !decisionId) return undefined
   // Also match the recipient in the archived letter, because the agency may have been renamed since.
   const archived = await loadLastEditionModel<{sentTo: string}>(db, coveringLetter.name, id)
-  // Skip entries made before the governor's decision, which belong to an earlier version of the report; ids are ordered
-  // by time, so they can be compared. Also skip emails without a letter number, which are stored as '-'.
+  // Find the record of sending this report to the agency. Records older than the governor's decision are for an earlier
+  // version of the report. IDs increase over time, so comparing them excludes those. Emails without a letter number,
+  // stored as '-', are excluded too.
   return (await listDistributions(db, id)).find(
     (entry) =>
       entry.paper === 'report' &&

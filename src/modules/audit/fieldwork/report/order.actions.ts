@@ -16,8 +16,8 @@ import {listEngagementReports, listReportOrders, ordersOnAuditReports} from './r
 import {isOrderAboutFinding, isReportDecided} from './report.ts'
 
 /**
- * Applies the orders of the report decided on `onDay` to the engagement's open findings, or only to the findings in
- * `only`.
+ * Applies the governor's orders on an audit report to the engagement's open findings. `onDay` is the date of the
+ * governor's decision. Pass `only` to update just those findings.
  */
 export async function applyOrdersToFindings(
   tx: Tx,

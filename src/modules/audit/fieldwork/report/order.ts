@@ -18,8 +18,9 @@ export const effectiveOrderDueDate = ({writtenDay, byWhen}: ProposedAgencyOrderT
   writtenDay ?? byWhen
 
 /**
- * Calculates how signing these orders on `onDay` changes a finding's due date. Returns null if the orders do not affect
- * the finding. `onDay` is null for a draft report.
+ * The governor's orders on an audit report can set a new due date for a finding's corrective action. Calculates that
+ * change, or returns null if the orders do not affect the finding. `onDay` is the date of signing, or null for a draft
+ * report.
  */
 export async function calculateOrderEffectOnFinding(
   db: Reader,

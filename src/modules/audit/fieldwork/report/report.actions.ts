@@ -189,7 +189,11 @@ export async function applyEngagementReportOutcome(tx: Tx, engagementId: string,
   engagements.tell(tx, engagement, `report-${state}`, {after: {edition: report.edition, day: ended.on}})
 }
 
-/** Corrects the day of submission. An amended report keeps the day of the first report. @throws Refusal invalid at `proposedOn` */
+/**
+ * Corrects the date on which an audit report was submitted. Does nothing for an amended report, because the engagement
+ * keeps the first report's date.
+ * @throws Refusal invalid at `proposedOn`
+ */
 export async function correctReportSubmissionDate(tx: Tx, id: string, reportSubmittedOn: Day): Promise<void> {
   const engagement = await engagements.locked(tx, id, null)
   if (engagement.reportDecidedOn !== null) return
@@ -282,7 +286,8 @@ export async function reopenEngagementReport(tx: Tx, id: string): Promise<void> 
       subjectId: id,
       unitId: engagement.unitId,
     })
-  // If this report amended an earlier version, that version is in force again, and the engagement keeps its dates.
+  // The governor's decision on the latest report is being undone. If that report amended an earlier, already decided
+  // version, make the earlier version current again. The engagement's dates then stay as they are.
   for (const report of earlier) {
     const state = decisions.find((each) => each.id === report.decisionId)?.state
     if (state !== 'noted' && state !== 'ordered') continue

@@ -61,7 +61,10 @@ export type ReportOrderRow = ProposedAgencyOrderTable & {
   findingNumbers: string | null
 }
 
-/** The orders proposed to the governor, in order. */
+/**
+ * Lists the instructions to agencies that an audit report asks the governor to issue, in the sequence in which the
+ * report lists them.
+ */
 export async function listReportOrders(db: Reader, reportId: string): Promise<ReportOrderRow[]> {
   const rows = await db
     .selectFrom('reportOrder')
@@ -95,6 +98,9 @@ export const auditDocumentDistributions = withEvents('distribution', {
 export const listDistributions = (db: Reader, engagementId: string): Promise<DistributionTable[]> =>
   db.selectFrom('distribution').selectAll().where('engagementId', '=', engagementId).orderBy('id').execute()
 
-/** Lists the distribution entries of the report and the follow-up reports, which depend on the governor's decision. */
+/**
+ * Lists the records of who was sent the audit report or a follow-up report. Unlike other distribution entries, these
+ * depend on the governor's decision on the report.
+ */
 export const listReportDistributions = async (db: Reader, engagementId: string): Promise<DistributionTable[]> =>
   (await listDistributions(db, engagementId)).filter(({paper}) => paper === 'report' || paper === 'follow-up-report')

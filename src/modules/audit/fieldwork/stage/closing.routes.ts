@@ -150,7 +150,11 @@ function validateVerdict({id, needsFile}: Finding, {outcome, words, returned, fi
   ]
 }
 
-/** @returns whether the engagement was closed */
+/**
+ * Records that the audit report was sent, and saves the outcome of each finding. If requested, also closes the
+ * engagement, provided that all findings are verified.
+ * @returns whether the engagement was closed
+ */
 async function sendAndClose(tx: Tx, deps: Deps, {engagement, findings, isSent}: Loaded, input: Input<typeof fields>) {
   const {letter, sentOn, way, verdicts, onDay} = input
   const {id} = await lockEngagementForTeam(tx, engagement.id, engagement.version)

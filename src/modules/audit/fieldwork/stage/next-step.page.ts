@@ -20,8 +20,9 @@ import {programmePreparerIds, programmeState} from '../programme/programme-revie
 const reportBlocks = ['repliesMissing', 'objectivesUnconcluded', 'noConclusion', 'noReport']
 
 /**
- * For each combined form, the unmet preconditions that submitting the form will resolve. The engagement's page does not
- * list these, because their links would send users to the individual forms instead of the combined one.
+ * Some forms complete several steps of an engagement at once. This maps each such form to the unmet preconditions that
+ * submitting it resolves. The engagement's page hides those, because their links would lead users to the single-step
+ * forms instead.
  */
 const blockersResolvedByStep: Record<string, string[]> = {
   preparation: ['noObjectives', 'noScope', 'noLead'],
@@ -33,7 +34,7 @@ const blockersResolvedByStep: Record<string, string[]> = {
   closing: ['findingsOpen', 'notDistributed'],
 }
 
-/** Lists the unmet preconditions of the engagement's next status that the form of `step` does not resolve. */
+/** Lists what would still block an engagement's next status after the user submits the form for `step`. */
 export function listRemainingBlockers(
   step: string,
   file: EngagementWithRelatedRecords,

@@ -131,8 +131,9 @@ async function formTeam(
 }
 
 /**
- * Schedules an auditor's days. It first tries as if the user had accepted no scheduling warnings, which yields the
- * complete list of warnings. If the form is shown again, it can then include those that the user has already ticked.
+ * Schedules an auditor for an engagement. The first attempt accepts no warnings, so that all of them are collected in
+ * `warnings` in case the form is shown again. If the user has ticked every warning, a second attempt saves the
+ * schedule.
  */
 async function scheduleAuditorDays(
   tx: Tx,

@@ -63,8 +63,8 @@ export function responsesRoutes(router: Routes, deps: Deps): void {
 }
 
 /**
- * Loads the findings that await the agency's response. Access to either the notice or a finding is enough, because a
- * finding may concern an agency that did not receive the notice.
+ * Loads an engagement's findings that await the audited agency's response. The user needs access to the audit notice or
+ * to one of the findings. The notice is not required, because a finding may concern an agency that never received it.
  */
 async function loadForAgency({params: {id = ''}, state}: Ctx, {db, clock}: Deps) {
   const {ability} = state.caller

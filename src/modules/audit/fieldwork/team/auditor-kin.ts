@@ -1,4 +1,5 @@
-// Relatives of an auditor who work at an agency. Kept only because independence requires it, and visible to few.
+// An auditor's relatives who work at an agency. This data is stored only to check the auditor's independence, and few
+// users can see it.
 import {auditorPath} from '../../planning/auditor/auditor.ts'
 
 export const auditorRelativesPath = (officialId: string): string => `${auditorPath(officialId)}/kin`

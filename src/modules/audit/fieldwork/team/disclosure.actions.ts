@@ -29,8 +29,8 @@ async function loadUndisclosed(tx: Tx, engagementId: string, key: string) {
 }
 
 /**
- * Saves a drafted or signed disclosure. An impairment detected from other records has no row yet, so a row is inserted
- * for it.
+ * Saves the draft or signed disclosure of an impairment (a threat to an auditor's objectivity). If Mukda inferred the
+ * impairment from other records, it is not stored yet and is inserted here.
  */
 async function saveDisclosure(
   tx: Tx,

@@ -72,8 +72,7 @@ export const disclosureMemo: DocumentTemplate = {
           : 'draft',
     }
   },
-  // `unkept` lists past documents that still need archiving. Disclosures from earlier releases are deliberately not
-  // listed, because archiving them now would lose the office's own wording. They are rendered from their stored record
-  // instead.
+  // Report no past disclosures as needing to be archived. Those from earlier releases would lose the office's custom
+  // wording if archived now, so they are rendered from their stored records instead.
   unkept: async () => [],
 }

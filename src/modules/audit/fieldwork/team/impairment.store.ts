@@ -45,7 +45,8 @@ export async function listImpairmentsPerEngagement(
 }
 
 /**
- * Loads the source records for impairments and returns a lookup by engagement, for callers that evaluate many dates.
+ * Loads the records, such as past postings, that can impair these auditors' independence. Returns a function that
+ * selects the records for one engagement. Callers can then check many dates without further queries.
  */
 export async function loadImpairmentRecords(
   db: Reader,
@@ -121,7 +122,10 @@ type SourceRow = {
   toDay: Day | null
 } & {[own in ImpairmentColumn]: ImpairmentTable[own] | null}
 
-/** The columns of the combined query that are set only for rows of the `impairment` table. */
+/**
+ * One query reads possible threats to an auditor's objectivity from several tables at once. These columns have values
+ * only in rows from the `impairment` table, and are null in all others.
+ */
 const impairmentColumns = [
   'engagementId',
   'endReason',

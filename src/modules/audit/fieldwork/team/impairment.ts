@@ -72,7 +72,10 @@ type CoolingOffWindow = {since: Day; start: Day; until: Day}
 
 type DetectedImpairment = Pick<Impairment, 'officialId' | 'kind' | 'reference' | 'message'> & {warns?: true}
 
-/** All impairments of these officials on a day, those they declared first. */
+/**
+ * Lists the threats to the auditors' independence (impairments) for an engagement on a date. Those that the auditors
+ * declared come first, followed by those detected from postings, duties, relatives and consulting work.
+ */
 export function findImpairments(
   records: ImpairmentRecords,
   engagement: EngagementForImpairments,
@@ -93,8 +96,9 @@ export function findImpairments(
 }
 
 /**
- * Calculates the cooling-off window, from twelve months before the engagement's start until `day` or the start,
- * whichever is later. The start is the actual date, or else the first scheduled date, or else `day`.
+ * Calculates the period in which having worked at the audited agency impairs an auditor's independence. It begins
+ * twelve months before the engagement starts, and ends on `day` or the start date, whichever is later. An engagement
+ * that has not started uses its first scheduled date, or else `day`.
  */
 export function coolingOffWindow(
   {startedOn}: Pick<EngagementTable, 'startedOn'>,
@@ -133,9 +137,9 @@ function findPostingImpairments(
 }
 
 /**
- * Finds impairments from an auditor's other duties. An incompatible duty bars the auditor at the agency concerned, or
- * everywhere if it names no agency. A committee seat is only a warning. Duties forbidden to all auditors are checked
- * elsewhere, regardless of the engagement.
+ * Finds an auditor's non-audit duties that threaten their independence. An incompatible duty bars them from auditing
+ * the agency concerned, or all agencies if it names none. A committee seat gives only a warning. Duties forbidden to
+ * all auditors are checked elsewhere, regardless of the engagement.
  */
 const findDutyImpairments = (
   all: ImpairmentRecords['duties'],

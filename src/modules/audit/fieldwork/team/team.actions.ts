@@ -271,7 +271,11 @@ export async function findPendingIndependenceAffirmation(
   return impairments.some(({bars, disclosed}) => bars || disclosed) ? null : member
 }
 
-/** @throws Refusal conflict: not on the team, impaired, or affirmed already */
+/**
+ * Records the current auditor's statement that they are independent in this engagement.
+ * @throws Refusal conflict if they are not on the team, their objectivity is impaired, or they have already made the
+ * statement
+ */
 export async function affirmIndependence(tx: Tx, id: string): Promise<void> {
   assertNotApiToken(tx)
   const engagement = await lockOpenEngagement(tx, id, 'work', null)
@@ -318,8 +322,8 @@ export async function endImpairment(
 }
 
 /**
- * Withdraws the auditor's own declaration or disclosure. Without its disclosure, an impairment detected from the
- * records bars the auditor again.
+ * Withdraws an auditor's own declaration or disclosure of an impairment to their objectivity. If Mukda detected the
+ * impairment from the records, only the disclosure allowed the auditor to work, so the auditor is barred again.
  */
 export const impairmentWithdrawal = impairments.withdrawal({
   parent: (tx, id) => lockOpenEngagement(tx, id, 'work', null),

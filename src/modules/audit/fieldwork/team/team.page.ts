@@ -11,7 +11,10 @@ import type {Impairment} from './impairment.ts'
 import {countMemberUnfinishedWork, type TeamPageData, type UnfinishedWorkCounts} from './read-team.ts'
 import {isActiveOnOrAfter, isMembershipActiveOn, teamPath} from './team.ts'
 
-/** The team, its members' impairments, and the reviewers from outside. */
+/**
+ * Builds the page of an engagement's audit team. It shows the members, any threats to their independence (impairments),
+ * and the external reviewers.
+ */
 export function teamPage(
   read: TeamPageData & {mayAffirm: boolean},
   conflictedIds: ReadonlySet<string>,

@@ -103,8 +103,8 @@ export function teamRoutes(router: Routes, deps: Deps): void {
       toDay: field.asRemovableField(field.date({label: 'team.field.lastDay'})),
       reason: correctionReason,
     },
-    // A correction cannot add or remove an end date. Leaving and rejoining have their own forms, which check for
-    // impairments.
+    // Hide the end date field if the team membership has not ended, because a correction may not add or remove an end
+    // date. Leaving and rejoining the team have their own forms, which check the auditor's independence.
     adapt: ({entry}) => (entry.toDay === null ? {toDay: null} : {}),
     values: ({entry: {fromDay, toDay}}) => ({fromDay, toDay}),
     page: ({entry}) => ({lead: entry.name}),

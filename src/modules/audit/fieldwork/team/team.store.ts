@@ -18,7 +18,8 @@ export const engagementPeers = withEvents('engagementPeer', {
   event: 'audit.engagement',
   as: {name: 'peer'},
   known: ['name'],
-  // The event records the peer's name instead of the account id, and has its own field for the reason.
+  // These columns are left out of the changes logged in the audit trail. The event already identifies the peer by name,
+  // and has its own field for the reason.
   unlogged: ['accountId', 'reason'],
 })
 

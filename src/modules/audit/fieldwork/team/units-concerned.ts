@@ -35,9 +35,9 @@ export function findUnitsCoveredByAudit(
 }
 
 /**
- * Lists the units that a unit belonged or reported to during the period, and any unit into which it was merged. Mergers
- * before the period are included too, because the merged unit's staff did work that now belongs to the successor
- * agency.
+ * Lists a unit's parents between `since` and `until`, given the unit's history rows. A parent is a unit that it
+ * belonged to, reported to or was merged into. Mergers before `since` count too, because the merged unit's past work
+ * now belongs to its successor.
  */
 function listParentUnitIds(rows: readonly UnitState[], since: Day, until: Day): string[] {
   const own = [...rows].sort((a, b) => ((a.validFrom ?? '') < (b.validFrom ?? '') ? -1 : 1))

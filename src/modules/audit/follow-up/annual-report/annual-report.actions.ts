@@ -27,7 +27,10 @@ export async function beginAnnualReport(tx: Tx, unitId: string, year: number): P
   return insertOrRefuse({execute: add}, () => invalidField('year', 'annualReport.problem.there', {year}))
 }
 
-/** @throws Refusal not-found, forbidden; conflict: the report has been submitted or decided */
+/**
+ * Locks an annual audit report that is still a draft, and checks that the user may perform `action` on it.
+ * @throws Refusal not-found, forbidden; conflict: the report has been submitted or decided
+ */
 async function lockDraftReport(tx: Tx, id: string, action: 'draft' | 'propose'): Promise<AnnualAuditReportTable> {
   const row = await annualReports.lockForUpdate(tx, id, action, null)
   if (row.state !== 'draft') throw conflict('annualReport.problem.notADraft')

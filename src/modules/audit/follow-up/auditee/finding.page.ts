@@ -24,8 +24,8 @@ import {canSubmitFindingResponse} from './response.actions.ts'
 import {findCurrentResponses} from './response.ts'
 
 /**
- * The data for showing a staff member's report that the corrective action is complete, while the agency's head has not
- * yet confirmed the report or has sent it back.
+ * The data for the page section about an unconfirmed completion. An agency's staff member has reported the corrective
+ * action as complete, and the agency's head has either not decided yet or sent the report back.
  */
 type CompletionPageData = {finding: FollowUpFindingRow; followUps: readonly FollowUpTable[]; headed: boolean}
 

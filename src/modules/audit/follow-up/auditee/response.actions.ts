@@ -132,7 +132,8 @@ export async function confirmResponse(tx: Tx, id: string, {version}: {version: n
 }
 
 /**
- * Returns the response to be corrected, with a reason; only the head of the agency may.
+ * Sends an agency's draft response to a finding back for correction, with a reason. Only the head of the agency may do
+ * so.
  * @throws Refusal forbidden, conflict
  */
 export async function returnResponse(
@@ -196,7 +197,8 @@ function progressChanges({ability, today}: Tx, finding: FindingTable, percent: n
   if (percent < 100) return {percent, doneReportedOn: null, doneAwaitsHeadOn: null}
   if (can(ability, 'confirm', 'Finding', finding))
     return {percent, doneReportedOn: finding.doneReportedOn ?? today, doneAwaitsHeadOn: null}
-  // Once the head has confirmed the completion, a contact's further report needs no new confirmation.
+  // When an agency's contact person reports the action as complete, the agency's head must confirm it. Do not ask again
+  // if the head has already confirmed an earlier report.
   return finding.doneReportedOn === null ? {doneAwaitsHeadOn: today} : {}
 }
 

@@ -30,7 +30,7 @@ export const responseFields = {
     optional: true,
   }),
   files: filesField('answer.files'),
-  /** The head of the agency answers and confirms in one step. */
+  /** A checkbox that lets the agency's head confirm the response while entering it, instead of in a separate step. */
   confirm: field.checkbox({
     label: 'auditee.responseForm.confirm',
     help: 'auditee.responseForm.confirmHelp',

@@ -2,7 +2,10 @@
 import type {Day} from '#thai'
 import type {FindingResponseTable, FindingTable} from '../finding/tables.ts'
 
-/** The response that waits to be confirmed, and the latest confirmed one. */
+/**
+ * Picks two of an agency's responses to a finding: the one that awaits confirmation, and the latest confirmed one.
+ * Either can be null.
+ */
 export function findCurrentResponses(rows: readonly FindingResponseTable[]) {
   const waiting = rows.find(({confirmedOn}) => confirmedOn === null) ?? null
   const confirmed = rows.findLast(({confirmedOn}) => confirmedOn !== null) ?? null

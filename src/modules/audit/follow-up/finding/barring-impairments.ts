@@ -1,5 +1,5 @@
-// Finds the impairments that bar an auditor from verifying a finding's correction, as of today and as of the start of
-// its audit.
+// Finds the conflicts of interest (impairments) that prevent an auditor from verifying that a finding was corrected.
+// They are checked both as of today and as of the start of the audit.
 
 import {can, hasRole, type Reader, type Tx} from '#core'
 import {forbidden} from '#lib'
@@ -26,7 +26,10 @@ export async function listDisqualifyingAuditorImpairments(
   return bars
 }
 
-/** Lists several auditors' barring impairments for each of several findings, in the order of the findings. */
+/**
+ * For each finding, lists the conflicts of interest (impairments) that forbid any of the given auditors to work on it.
+ * The result has the same order as `findings`.
+ */
 export async function listBarringImpairmentsPerFinding(
   db: Reader,
   findings: readonly FindingScope[],
@@ -50,9 +53,9 @@ export async function listBarringImpairmentsPerFinding(
 }
 
 /**
- * The independence check takes an engagement, so this builds stand-in engagements for a finding. They cover the
- * finding's agency and any agency that it merged into, each once with today's date and once with the audit's start
- * date.
+ * Builds dummy engagements for checking an auditor's independence from a finding, because that check accepts only
+ * engagements. They cover the finding's agency and any agency that it has merged into. Each agency is checked as of
+ * today, and as of the audit's start date.
  */
 function engagementsToCheck(
   {agencyId, unitId}: FindingScope,

@@ -33,7 +33,7 @@ export const findingFormOptions = {
 
 export const findingsBoardCrumb = (t: Translate) => ({label: t('followUp.board.title'), href: findingsPath})
 
-/** The breadcrumbs of a form that is reached from the board. */
+/** Builds the breadcrumbs for a finding's form: the follow-up board, then the finding. */
 export const buildFindingFormCrumbs = ({id, title}: Pick<FindingRow, 'id' | 'title'>, t: Translate) => [
   findingsBoardCrumb(t),
   {label: title, href: findingPath(id)},

@@ -112,7 +112,10 @@ export function findingPage(read: FindingPageData, reader: PageViewerContext) {
     correctReport: drafts && row.seriousReportedOn !== null ? `${path}/urgent-report` : null,
     memo: urgent === null ? null : `${path}/urgent-report/print`,
     print: `${path}/print`,
-    /** The follow-up panel's model, so that the page header can show its pending decisions. */
+    /**
+     * The view model of the finding's follow-up panel. The page header uses it to show which follow-up decisions are
+     * pending.
+     */
     followUp: sections.find(({view}) => view === followUpPanelTemplateName)?.model ?? null,
     /** The audit module's own panels, such as the follow-up, which go in the main column. Other panels go beside it. */
     sections,

@@ -38,7 +38,8 @@ async function showFinding(ctx: Ctx, deps: Deps): Promise<void> {
   const today = deps.clock.today()
   const clock = row.seriousNotedOn === null ? null : await loadUrgentReportDeadline(deps, db, today)
   const files = await listFileViews(deps, 'Finding', id, translatorFor(ctx))
-  // A letter's scan is uploaded with only one of its findings, so look for it among the letter's other findings.
+  // An external auditor's letter can report several findings, but its scan is attached to only one of them. If this
+  // finding has no files, look at the others from the same letter.
   const siblings = engagementId === null && files.length === 0 ? await listFindingsOfSameLetter(db, row) : []
   const ofSiblings = await listFileViewsByRecord(
     deps,

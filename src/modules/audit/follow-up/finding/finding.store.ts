@@ -157,8 +157,9 @@ export async function nextFindingNumber(db: Writer, engagementId: string): Promi
 export const balanceColumns = (day: Day = '9999-12-31') =>
   [
     sumTortPaymentsSql(day).as('recovered'),
-    // A finding may have been closed as fully repaid, with no reason needed, and a repayment withdrawn as a mistake
-    // after `day`. It then shows a debt on `day` too, so use the reason that was recorded with that withdrawal.
+    // The second subquery handles a finding that was closed as fully repaid, so that no reason was recorded. If a
+    // repayment is later withdrawn as a mistake, the finding shows a debt on earlier dates too. Use the reason given
+    // for that withdrawal, even if it came after `day`.
     sql<string | null>`coalesce((select unreturned_reason from follow_up where follow_up.finding_id = finding.id
       and follow_up.kind in ('closed', 'debt-raised') and on_day <= ${day} order by follow_up.id desc limit 1),
       (select words from follow_up where follow_up.finding_id = finding.id
@@ -169,6 +170,9 @@ export const sumTortPaymentsSql = (day: Day) => sql<number | null>`(select sum(t
   join tort_step on tort_step.case_id = tort_case.id where tort_case.finding_id = finding.id
   and tort_step.kind = 'payment' and tort_step.withdrawn_reason is null and tort_step.on_day <= ${day})`
 
-/** The SQL for the amount that had been repaid before the first follow-up step that records a repayment. */
+/**
+ * An SQL expression for how much of a finding's damage had already been repaid before its first recorded repayment. It
+ * is read from that follow-up step's `was_returned` column.
+ */
 export const initialRepaidAmountSql = sql<number | null>`(select was_returned from follow_up
   where follow_up.finding_id = finding.id and follow_up.returned is not null order by follow_up.id limit 1)`

@@ -28,7 +28,8 @@ const findingParts = [
 export const findingTextParts = ['criteria', 'conditionFound', 'cause', 'effect', 'recommendation'] as const
 
 /**
- * The fields shown in views that omit empty fields: the earlier finding that this finding repeats, then the long texts.
+ * A finding's fields in display order, for views that skip empty ones. `repeatOf` identifies an earlier finding that
+ * this one repeats. It is followed by the text fields, such as cause and effect.
  */
 export const displayedFindingParts = ['repeatOf', ...findingTextParts] as const
 

@@ -2,10 +2,16 @@
 import type {Translate} from '#core'
 import {type Day, formatBaht, formatNumber} from '#thai'
 
-/** The number of open findings, and the satang that open and closed findings still owe. */
+/**
+ * `count` is the number of open audit findings. `amount` is the money still owed, in satang, on both open and closed
+ * findings.
+ */
 export type FindingsBalance = {count: number; amount: number}
 
-/** The closing balance of a report that was sent. Annual reports of early releases have no amount. */
+/**
+ * The number of open findings and the money owed on `until`, as stated in an earlier report. `amount` is null for
+ * annual reports made by early versions of Mukda.
+ */
 export type PreviouslyReportedBalance = {until: Day; count: number; amount: number | null}
 
 export type PeriodBalances = Record<'opening' | 'added' | 'closing', FindingsBalance> & {

@@ -19,13 +19,14 @@ export type Referral = AuditRecordedColumns & {
   kind: (typeof referralKinds)[number]
   particulars: string
   /**
-   * The date on which the obstruction or accepted risk was noted. For an expert, the start date of the work, which may
-   * be in the future.
+   * The date on which the auditors noted the issue that they refer to the governor: an obstruction of the audit or an
+   * accepted risk. If the referral is about engaging an expert, the date on which the expert starts, which may be in
+   * the future.
    */
   arisesOn: Day
   /**
-   * The date on which the referral was reported to the governor. For an expert, the date on which the governor approved
-   * the terms.
+   * The date on which the auditors reported the obstruction or accepted risk to the governor. If the referral is about
+   * using an expert, it is the date on which the governor approved the expert's terms.
    */
   settledOn: Day | null
   letter: string | null
@@ -35,9 +36,9 @@ export type Referral = AuditRecordedColumns & {
 export const referralsPath = (engagementId: string): string => `${engagementPath(engagementId)}/referrals`
 
 /**
- * Builds the dates of an engagement's referrals to the governor, for compliance rules that the office writes itself.
- * Those rules can check only one referral of each type, so the oldest one still open on `day` is used, or else the
- * latest.
+ * Gives office-defined compliance rules the dates of the issues that an audit referred to the governor, such as an
+ * obstruction. These rules can check only one referral of each type. They get the oldest one still open on `day`, or
+ * else the latest one.
  */
 export function buildGovernorReferralRuleData(rows: readonly Referral[], day: Day) {
   const isOpen = ({settledOn}: Referral) => settledOn === null || settledOn > day

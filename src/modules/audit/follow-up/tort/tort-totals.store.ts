@@ -6,8 +6,9 @@ import {selectTortFindings} from './tort.store.ts'
 import {calculateTortAmounts} from './tort.ts'
 
 /**
- * Sums the outstanding amounts of the tort cases open on a date, and how much of them the findings' balances already
- * include. Only totals are returned, because more people may read a report than a case.
+ * Totals the money still owed in the tort (damage liability) cases open on a date. `counted` is the part that is
+ * already included in the audit findings' own balances. No case details are returned, because a report has more readers
+ * than a case.
  */
 export async function loadTortTotals(
   db: Reader,

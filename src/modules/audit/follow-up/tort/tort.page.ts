@@ -71,7 +71,9 @@ export const sortTortsByDay = (torts: readonly TortSummary[], closed: boolean): 
       (getTortClosedOrDueDate(one) ?? endOfTime).localeCompare(getTortClosedOrDueDate(other) ?? endOfTime),
   )
 
-/** The list of open or of closed cases. */
+/**
+ * Builds the page that lists either the open or the closed tort (liability for damage) cases, with their total amounts.
+ */
 export function tortsPage({torts, closed, agencies}: TortList, {lang, today, t}: PageViewerContext) {
   const sum = (part: 'amount' | 'recovered' | 'outstanding') => torts.reduce((all, tort) => all + tort[part], 0)
   const late = torts.filter((tort) => isLate(tort, today)).length

@@ -170,7 +170,8 @@ export function tortRoutes(router: Routes, deps: Deps): void {
       }
     },
     check(input, tort, ctx) {
-      // A stale form skips validation, because validation errors would hide the conflict that the action reports.
+      // Skip validation if the tort case has changed since the form was opened. The action will report that conflict,
+      // and validation errors would only hide it.
       if (isStale(tort, ctx)) return []
       requireAllowedStep(ctx, tort, tort.kind)
       return validateTortStep(tort.kind, input, {before: tort.taken, later: [], today: deps.clock.today()})

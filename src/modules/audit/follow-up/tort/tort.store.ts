@@ -44,11 +44,10 @@ export const tortsToHandOverKey = 'audit.torts-to-hand-over'
 
 /**
  * The tort case entity and its permissions. The audit unit and the governor can read each case's status and amounts.
- * `confide` covers who may be liable, the notes, the files and the history. It is for the governor, the chief audit
- * executive and the auditor in charge.
- * `settle` covers handing a case over and closing it early.
- * The agency has no access, because its own head or contact may be liable. An auditor who is not independent of the
- * agency has no access to its cases either.
+ * The `confide` permission also shows who may be liable, the notes, the files and the history. The governor, the chief
+ * audit executive and the auditor in charge have it. The `settle` permission allows handing a case over and closing it
+ * early. The audited agency has no access, because its own head or contact may be liable. Nor does an auditor who is
+ * not independent of that agency.
  */
 export const tortCases = entity('tortCase', {
   subject: 'TortCase',

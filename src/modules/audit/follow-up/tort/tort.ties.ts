@@ -60,8 +60,8 @@ async function affectsTortAccess(
   if (changes.some(({subjectId}) => auditors.some(({officialId}) => officialId === subjectId))) return true
   const ids = changes.flatMap(({subject, subjectId}) => (subject !== 'Official' && subjectId) || [])
   if (ids.length === 0) return false
-  // A change of team matters only in a consulting engagement, because advising an agency impairs the members'
-  // independence.
+  // Auditors who advise an agency lose their independence towards it, which affects their access to its tort cases.
+  // Team changes therefore matter only in consulting engagements.
   const advice = db.selectFrom('engagement').select('id').where('id', 'in', ids).where('kind', '=', 'consulting')
   const damage = selectTortFindings(db).where('finding.id', 'in', ids)
   return Boolean((await advice.executeTakeFirst()) ?? (await damage.executeTakeFirst()))

@@ -80,9 +80,9 @@ const findLastStep = (steps: readonly TortStepSummary[], ...kinds: TortStepKind[
 const findLastDecision = (steps: readonly TortStepSummary[]) => findLastStep(steps, ...tortStages.order)
 
 /**
- * Calculates the amounts owed, recovered and outstanding in a tort case. The amount owed comes from the order in force,
- * or else the latest report, ruling or opinion, or else the finding's damage. Nothing is outstanding in a case that was
- * closed before any ruling.
+ * Calculates the amounts owed, recovered and outstanding in a tort (liability for damage) case. The amount owed is
+ * taken from the order in force. Without an order, it comes from the latest report, ruling or opinion, and failing that
+ * from the damage stated in the finding. Nothing is outstanding if the case was closed before any ruling.
  */
 export function calculateTortAmounts({damage}: Pick<FindingDamage, 'damage'>, steps: readonly TortStepSummary[]) {
   const basis = findLastDecision(steps) ?? findLastStep(steps, 'reported', 'ruling', 'opinion')

@@ -73,8 +73,8 @@ export async function recordAuditorTraining(tx: Tx, id: string, input: AuditorTr
   const {topic, heldOn, hours} = input
   const act = {dateField: 'heldOn', day: heldOn, fiscalYear: input.fiscalYear}
   validateYearlyDutyDate(tx, act)
-  // By default a course counts for the year in which it was held. Otherwise a whole course could be allocated to an
-  // earlier year that lacks only a few hours.
+  // Count the training towards the fiscal year in which it was held, unless the user chose another. Do not default to
+  // an earlier year that is short of training hours: that could spend a whole course on a shortfall of a few hours.
   const fiscalYear = input.fiscalYear ?? fiscalYearOf(heldOn)
   const row = {officialId: id, topic, heldOn, fiscalYear, minutes: hoursToMinutes(hours)}
   await auditorTrainings.add(tx, row, 'training-recorded', {unitId, after: {hours}})

@@ -87,9 +87,9 @@ async function readAuditors(deps: Deps, officials: Official[], on: Day | null): 
     const isOwn = ({officialId}: {officialId: string}) => officialId === id
     const ethics = listEthicsYearsToCheck(service, records.acknowledgements.filter(isOwn))
     const training = listTrainingYearsToCheck(service, records.trainings.filter(isOwn))
-    // When checking non-audit duties, a posting to the audit unit without a start date is assumed to have begun at the
-    // official's first appointment. A past duty is therefore excused only if a dated posting shows that the official
-    // joined the unit after the duty.
+    // A non-audit duty is a breach only if the official was an auditor at the time. If the posting to the audit unit
+    // has no start date, assume that it began at the official's first appointment. A past duty is thus excused only by
+    // a posting that is dated after it.
     const tenure = {today, judgedFrom, isAuditorOn: (day: Day) => isPostedOn(day, enteredOn)}
     const duties = records.duties.filter(isOwn)
     const seats = duties.filter(({kind}) => kind === 'committee')

@@ -1,5 +1,5 @@
-// The duties that an auditor has had besides auditing, for the compliance rules. A duty remains a breach after it has
-// ended.
+// Lists an auditor's non-audit duties for the compliance rules to check. Having held a forbidden duty still counts as a
+// breach after that duty ends.
 import {translator} from '#core'
 import type {Occurrence} from '#core/rules'
 import {addDays, type Day} from '#thai'

@@ -75,7 +75,7 @@ const planRoute = `${longTermPlansPath}/:id`
 const group = {messages: 'audit.longTerm', keyOf: (name: string) => `audit.longTerm.${name}`}
 const listCrumb = (t: Translate) => ({label: t('audit.longTerm.one'), href: longTermPlansPath})
 
-/** The forms of one plan and of its items. */
+/** Creates the form group for editing a long-term audit plan and its items. */
 const longTermForms = (router: Routes, deps: Deps) =>
   formGroup<LongTermAuditPlanTable>(router, deps, {
     ...group,

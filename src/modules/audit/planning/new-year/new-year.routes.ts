@@ -114,7 +114,8 @@ export function carryOverRoutes(router: Routes, deps: Deps): void {
         read.audits,
         ({carried, drop, twin, daysLeft, ...audit}) => {
           const item = carried ?? twin
-          // An audit that was left undecided when the form was last saved stays undecided by default.
+          // Unfinished audits are preselected for carrying over on the first visit. If any audit already has a
+          // decision, the form was saved before, so keep the remaining audits undecided.
           const isOpen = !carried && (audit.isCancelled || read.audits.some(({isDecided}) => isDecided))
           return {
             outcome: drop ? 'dropped' : isOpen ? 'open' : 'carried',

@@ -76,7 +76,10 @@ export const findDuplicatePlanItem = ({planned}: NewYearPlanData, audit: Unfinis
 
 type Item = {auditableId: string | null; agencyId: string; what: string}
 
-/** Returns a function that finds this year's auditable area for a plan item of any year. */
+/**
+ * Each fiscal year has its own rows for auditable areas. Returns a function that takes a plan item from any year and
+ * finds the matching area among this year's rows (`things`).
+ */
 async function buildAreaFinder(db: Reader, things: AuditableTable[], items: Item[]) {
   const ids = items.flatMap(({auditableId}) => auditableId ?? [])
   const rows = ids.length > 0 ? await db.selectFrom('auditable').selectAll().where('id', 'in', ids).execute() : []
@@ -137,8 +140,8 @@ export async function loadPlanningProgress(db: Reader, {unitId, year}: AuditUnit
     undecided: unfinished.filter(({isDecided}) => !isDecided).length,
     isDrafted: planned.some(({carriedFromYear}) => carriedFromYear === null),
     isPublished: Boolean(plan?.publishedOn),
-    // Also requires a risk score for every auditable area, because an assessment that was made on paper can be recorded
-    // as final without any scores.
+    // The risk assessment counts as concluded only if every auditable area also has a score. An assessment made on
+    // paper can be recorded as final without any scores.
     isRiskConcluded: isRiskAssessmentConcluded(assessment) && assessment?.assessed === assessment?.things,
   }
 }

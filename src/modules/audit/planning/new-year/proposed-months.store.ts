@@ -60,7 +60,8 @@ export async function proposeAuditMonths(
     const personDays = await estimateRemainingPersonDays(db, audit, year)
     unfinished.push({id, lineageId: id, what, agencyId, kind, personDays, months: [], times: 1, isUrgent: true})
   }
-  // The ID is prefixed, because a suggestion can have the same ID as the unfinished audit that it repeats.
+  // Prefix the suggestions' IDs, because they share one map with the unfinished audits. A suggestion to repeat an
+  // unfinished audit can have that audit's ID.
   const suggested = await withBars(
     suggestions.map(({id, isTicked, values}) => ({...values, id: `suggestion.${id}`, isTicked, isUrgent: false})),
   )

@@ -41,7 +41,10 @@ const freeCapacity = (cells: readonly AuditorMonth[], share: number) =>
 const loadShareOf = (cells: readonly AuditorMonth[]) =>
   sumCounts(cells.map(({load}) => load)) / sumCounts(cells.map(({days}) => days))
 
-/** Books each person-day on the auditor and month that are least loaded. */
+/**
+ * Distributes an audit's work one day at a time. Each of `cells` is one auditor's month, and each day goes to the cell
+ * that is least busy relative to its capacity.
+ */
 function bookPersonDays(cells: readonly AuditorMonth[], personDays: number): void {
   if (cells.length === 0) return
   const shareAfter = ({load, days}: AuditorMonth) => (load + 1) / days
@@ -96,7 +99,8 @@ export function assignAuditsToMonths(
 ): Map<string, ChosenMonths> {
   const cells = capacity.map((each) => ({...each, load: 0}))
   const openOf = ({months}: AuditWorkload) => openMonths.filter((month) => months.includes(month))
-  // Audits with few months have the least choice, so they are booked first.
+  // An audit planned for only a few months is the hardest to fit in, so auditors' time is reserved for those audits
+  // first.
   for (const audit of planned.toSorted((a, b) => a.months.length - b.months.length)) {
     const months = openOf(audit)
     bookPersonDays(

@@ -67,7 +67,8 @@ export type PlanItemSuggestion = ReturnType<typeof suggestPlanItems>[number]
 export function suggestPlanItems(read: NewYearPlanData) {
   const {year, planned, lastItems, unfinished, omissions} = read
   const days = lastItems.map(({personDays}) => personDays).sort((a, b) => a - b)
-  // A carried-over audit with only its report left does not count as the new year's audit of that area.
+  // Ignore audits carried over from an earlier year whose fieldwork is already done. Only their report remains, so
+  // their area may still need a new audit this year.
   const toCome = planned.filter(({lineageId}) => !unfinished.some((it) => it.id === lineageId && it.isFieldworkOver))
   return listCandidates(read).flatMap((candidate) => {
     const {id, source, thing, agencyId} = candidate
@@ -94,8 +95,8 @@ export function suggestPlanItems(read: NewYearPlanData) {
       auditors: readJson(last?.auditors ?? '[]'),
       budget: last?.budget ?? 0,
     }
-    // Last year's items are preselected only without a long-term plan, because that plan already says which audits
-    // recur.
+    // Preselect the audits from last year's plan only if the unit has no long-term plan. A long-term plan already says
+    // which audits are repeated.
     const isWanted = source !== 'lastYear' || read.longTermItems.length === 0
     return [{id, source, values, isUnfinished, isTicked: isWanted && !isUnfinished && !isLeftOut}]
   })

@@ -109,10 +109,11 @@ export async function savePlanBasisAndCapacity(
   if (input.longTermPlanId !== null && !known.some(({id}) => id === input.longTermPlanId))
     throw invalidField('longTermPlanId', 'form.choiceUnknown')
   if (input.earlierOn !== null && input.earlierOn > tx.today) throw invalidField('earlierOn', 'audit.problem.notYet')
-  // Only a first edition can have been approved before the office started using Mukda.
+  // Only the plan's first edition can have been approved before the office started using Mukda. For later editions,
+  // clear the fields that describe such an approval.
   const changes = edition.number === 1 ? input : {...input, ...noEarlierApproval}
-  // Compares with the headcount that the form showed, so that the audit trail records the number of auditors only if
-  // the user changed it.
+  // Use the auditor count that the form displayed as the old value. The audit trail then logs a change in that count
+  // only if the user really edited it.
   await annualPlanEditions.change(
     tx,
     await withCurrentAuditorCount(tx.db, plan, edition),
@@ -255,8 +256,8 @@ async function validatePlanItem(
   )
   const isNewName = !current || !isSameAudit(current, input)
   if (isNewName && carried.some((item) => isSameAudit(item, input))) addProblem('what', 'carryOver.problem.twin')
-  // A carried-over item keeps its agency unless that agency was closed or merged. Otherwise its engagement would count
-  // as an audit of another agency.
+  // The agency of an audit carried over from an earlier year's plan cannot be changed, unless that agency was closed or
+  // merged. A change would make the existing engagement count as an audit of a different agency.
   if (carried.some((item) => item.id === current?.id && item.agencyId !== input.agencyId && !item.agencyClosedOn))
     addProblem('agencyId', 'carryOver.problem.agency')
   const people = new Set((await visibleAuditors(tx.db, tx.ability)).map(({id}) => id))

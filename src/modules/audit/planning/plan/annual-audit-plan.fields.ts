@@ -1,4 +1,4 @@
-// The form fields of an annual plan's basis and capacity (its foundation), and of its items.
+// The form fields of an annual audit plan: its basis, its staff capacity and its items.
 
 import {field, type Input, type VersionedInput} from '#web'
 import {buildFieldError, optionalCheckboxValuesSchema} from '#web/fields'

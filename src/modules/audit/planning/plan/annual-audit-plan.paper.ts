@@ -69,10 +69,11 @@ export const planApproval: ApprovalKind = {
   requireAuthor: annualPlanMemoTemplate.requireAuthor,
   async stake(typing, id) {
     const [latest, ...earlier] = await listAnnualPlanEditions(typing.db, [id])
-    // The plan is recorded as approved before the office used Mukda, with no signer's name or scan as evidence. Signing
-    // this request therefore also confirms that earlier approval.
+    // `earlierOn` claims that the plan was approved before the office used Mukda, but no signer's name or scan proves
+    // it. Signing this request also confirms that claim, so check for a conflict of interest.
     if (latest?.earlierOn) return assessDutyWaiverConflictOfInterest(typing)
-    // Dropping an unfinished audit counts as amending the earlier plan that contained it.
+    // This plan may drop audits that an earlier plan left unfinished. That amounts to amending the earlier plan, so use
+    // the conflict-of-interest check for waiving a duty.
     if (latest && (await listDroppedAudits(typing.db, latest.id)).length > 0)
       return assessDutyWaiverConflictOfInterest(typing)
     return assessPlanApprovalConflictOfInterest(
@@ -110,29 +111,30 @@ const t = translator('th')
 const gapKey = 'unscored'
 
 /**
- * The key of a flag on an approval request, set if the submitted memorandum left out the statement that the plan is
- * based on a risk assessment. Without the flag, a regenerated memorandum includes the statement, so the text stays as
- * submitted.
+ * The memorandum normally states that the plan is based on a risk assessment. If it was submitted without that
+ * statement, a flag with this key is stored on the approval request. The statement is then also left out when the
+ * memorandum is regenerated.
  */
 const unassessedKey = 'unassessed'
 
 /**
- * The key under which an approval request stores the list of unfinished audits that the plan neither carries over nor
- * drops. The list is saved at submission. Otherwise finishing one of those audits would change the memorandum, and so
- * block its signing.
+ * The plan's memorandum lists unfinished audits that the plan neither carries over nor drops. That list is saved in the
+ * approval request under this key at submission. If it were recalculated, finishing one of those audits would change
+ * the memorandum and block its signing.
  */
 const undecidedKey = 'undecided'
 const maxUndecided = 30
 
 /**
- * The key under which an approval request stores the audits that already contradicted the plan when it was submitted,
- * such as an audit that the plan drops but that has been started (see `findContradictingStepDate`).
+ * The key under which an approval request stores the audits whose status conflicted with the plan at submission. For
+ * example, the plan drops an audit that has already started. See `findContradictingStepDate`.
  */
 const contraryKey = 'contrary'
 
 /**
- * Returns the date on which a dropped audit was started or a carried-over audit was cancelled. Either contradicts the
- * plan, although the submitter may intend it.
+ * Returns the date of an event that conflicts with the annual plan. For an audit that the plan drops, this is the date
+ * it was started. For an audit that the plan carries over, it is the date it was cancelled. The conflict may be
+ * intentional.
  */
 const findContradictingStepDate = ({drop, carried, engagement}: UnfinishedAudit) =>
   drop ? engagement?.startedOn : carried && engagement?.cancelledOn

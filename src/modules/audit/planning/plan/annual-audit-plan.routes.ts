@@ -300,8 +300,8 @@ const itemForm = (deps: Deps) => ({
       },
     }
   },
-  // A departing or barred auditor only prompts for confirmation here, because a plan signed on paper may name one.
-  // Departing auditors are rejected when the plan is submitted.
+  // If an assigned auditor is leaving or is barred from the audit, only ask the user to confirm. A plan that was signed
+  // on paper may name such an auditor. Submitting the plan for approval does reject auditors who are leaving.
   questions: async (plan: AnnualPlanWithEdition & {item?: {lineageId: string}}, input: PlanItemValues) => [
     ...(await validatePlanStaffing(deps.db, plan, [input])).map(({message}) => message),
     ...(await listBarredAuditorWarnings(

@@ -68,8 +68,8 @@ export const supersedePlanEditions = (db: Writer, {id, planId}: PlanEditionTable
     .execute()
 
 /**
- * Finds an item of an approved edition by its lineage ID, with its plan. For a carried-over audit, returns the item in
- * the latest plan.
+ * Finds an audit in an approved annual plan, and returns the plan item with its plan. `lineageId` identifies the same
+ * item across plan editions and years. If the audit was carried over to later years, the latest plan is used.
  */
 export async function findApprovedPlanItem(
   db: Reader,

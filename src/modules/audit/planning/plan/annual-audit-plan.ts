@@ -23,7 +23,10 @@ export const formatCarryOverOutcome = ({outcome, reason, ...values}: CarryOverOu
 /** The months in the order of a fiscal year. */
 export const fiscalMonths = [10, 11, 12, 1, 2, 3, 4, 5, 6, 7, 8, 9] as const
 
-/** The unit's capacity in the year against what the plan needs, in person-days. */
+/**
+ * Compares the audit unit's person-days in a year with its plan. `asked` is what the plan's items need. `left` is
+ * `available` minus `asked` and `reserve`.
+ */
 export type PlanCapacity = {available: number; asked: number; reserve: number; left: number}
 
 type CapacitySettings = {

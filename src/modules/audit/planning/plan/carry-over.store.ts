@@ -1,6 +1,6 @@
-// How a plan carries over or drops the unfinished audits of earlier years. A carried-over audit is a plan item that
-// keeps its lineage ID, and therefore its engagement. A dropped audit is a `planDrop` row. Both decisions apply only
-// while their edition is in force.
+// Stores whether an annual plan continues or drops each unfinished audit from earlier years. A continued audit becomes
+// a plan item with the original's `lineageId`, which keeps it linked to the same engagement. A dropped audit gets a
+// `planDrop` row. Either decision applies only while that edition of the plan is in force.
 import {type Reader, translator, withEvents} from '#core'
 import {type Day, fiscalYearStart} from '#thai'
 import {agencyColumns, withAgencyName} from '../../agency.store.ts'
@@ -46,8 +46,9 @@ export async function isAuditDropped(db: Reader, lineageId: string): Promise<boo
 }
 
 /**
- * Loads the carry-over decisions of a year's approved plan, keyed by lineage ID. Each is dated by the approval of the
- * edition that first made it.
+ * Loads what a year's approved plan decided about unfinished earlier audits: to carry each over or drop it. The key is
+ * the lineage ID, which identifies an audit across plans. A decision's date is the approval date of the first edition
+ * that contained it.
  */
 export async function loadCarryOverOutcomes(
   db: Reader,
@@ -76,8 +77,8 @@ export async function loadCarryOverOutcomes(
 }
 
 /**
- * Lists the unit's engagements with these lineage IDs, and its unreported engagements from before `beforeYear`.
- * Cancelled engagements come last.
+ * Lists the audit unit's engagements for the given `lineageIds`, each of which identifies one audit across plans. Also
+ * lists open engagements from before `beforeYear` whose report has not been submitted. Cancelled engagements come last.
  */
 export async function listEngagementsByLineage(db: Reader, unitId: string, lineageIds: string[], beforeYear = 0) {
   const rows = await db
@@ -108,7 +109,8 @@ export async function listUnfinishedAudits(db: Reader, unitId: string, year: num
   if (year > fiscalYearBeingPlanned(today)) return []
   const plan = await findAnnualPlanByYear(db, unitId, year)
   const editions = await listAnnualPlanEditions(db, plan ? [plan.id] : [])
-  // Skips rejected editions, because a new edition would not be copied from them either.
+  // Prefer an edition of the annual plan that was not rejected. This matches how a new edition chooses the edition to
+  // copy from.
   const edition = editions.find(({state}) => state !== 'rejected') ?? editions[0]
   const planned = edition ? await listPlanEditionItems(db, edition.id) : []
   const carriedItems = planned.filter(({carriedFromYear}) => carriedFromYear !== null)
@@ -129,13 +131,14 @@ export async function listUnfinishedAudits(db: Reader, unitId: string, year: num
     if (!source || (reportedOn && !isDecided)) return []
     const {what, agencyId, agencyName} = source
     const endedOn = (engagement?.cancelledOn ? null : engagement?.fieldworkEndedOn) ?? reportedOn
-    // Cancelling the engagement of a planned audit does not finish the audit, because the plan still requires it.
-    // Cancelling an unplanned audit does finish it. The exception is an unplanned audit that the approved plan dropped,
-    // because the decision to drop it can be reversed.
+    // Decide whether a cancelled engagement counts as finished. A planned audit does not, because the plan still
+    // requires it. An unplanned audit does, unless the approved plan dropped it; that decision can still be reversed.
     const isDropInForce = own(edition?.state === 'approved' ? dropRows : earlierDrops) !== undefined
     const cancelledOn = engagement?.id === id && !isDropInForce ? engagement.cancelledOn : null
     const overOn = reportedOn !== null && reportedOn < fiscalYearStart(year) ? reportedOn : cancelledOn
-    // The decision is outdated if a dropped audit's fieldwork has since ended, or a carried-over audit is already over.
+    // The plan either drops an unfinished audit or carries it over to the new year, and events can overtake that
+    // decision. Dropping is outdated once the audit's fieldwork ends. Carrying over is outdated if the audit is
+    // cancelled, or is reported before the new year starts.
     const outdatedOn = decision.drop ? endedOn : decision.carried ? overOn : null
     const fromYear = item || !engagement ? year - 1 : engagement.fiscalYear
     const status = {isDecided, isFieldworkOver: endedOn !== null, isCancelled: cancelledOn !== null, outdatedOn}

@@ -4,7 +4,10 @@ import {pluckIds} from '#lib'
 import type {Day} from '#thai'
 import type {PlanEditionTable} from './tables.ts'
 
-/** `carriedOutOn` is the date on which the last audit was finished or dropped. It is null while an audit is left. */
+/**
+ * The progress of an annual audit plan. `carriedOutOn` is the date on which its last audit was finished or dropped, or
+ * null while any audit remains.
+ */
 type Progress = {itemsNotDone: number; carriedOutOn: Day | null}
 
 const notApproved: Progress = {itemsNotDone: 0, carriedOutOn: null}

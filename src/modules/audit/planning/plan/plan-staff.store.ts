@@ -101,9 +101,9 @@ export async function withBarredAuditors(
   return all.map(({item, opened, audit}) => {
     const records = recordsOf(audit)
     const isOver = opened?.reportSubmittedOn || fiscalYearEnd(fiscalYear) < today
-    // The chief audit executive can overcome most conflicts of interest by disclosing them once the engagement is
-    // opened. Before then, the chief therefore counts as barred only during the cooling-off period after working for
-    // the audited agency.
+    // Before an engagement is opened, ignore most of the chief audit executive's conflicts of interest. The chief can
+    // resolve them later by disclosing them. The exception is the cooling-off period after working for the audited
+    // agency (`look-back`), which always bars the chief.
     const found = (isOver ? [] : findImpairments(records, audit, today)).filter(
       ({bars, kind, officialId}) => bars && (opened || kind === 'look-back' || !records.chiefs.includes(officialId)),
     )
@@ -160,8 +160,8 @@ export async function withCurrentAuditorCount(
 }
 
 /**
- * Lists the staffing warnings for a draft or submitted edition: more auditors than the register shows, and barred
- * auditors.
+ * Lists staffing warnings for an annual plan that is a draft or awaits approval. It warns if the plan counts more
+ * auditors than the personnel register has, or assigns an auditor to an audit that they may not perform.
  */
 export async function listPlanStaffWarnings(
   db: Reader,

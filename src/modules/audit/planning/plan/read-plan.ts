@@ -112,7 +112,10 @@ async function loadInternalDetails(
   }
 }
 
-/** Lists the warnings about the latest edition that the plan's page and its submission form show. */
+/**
+ * Lists the warnings about the latest edition of an annual audit plan. They are shown on the plan's page and on its
+ * submission form.
+ */
 export async function listAnnualPlanWarnings(deps: Deps, plan: AnnualAuditPlanTable, lang: Lang): Promise<string[]> {
   const {db} = deps
   const t = translator(lang)

@@ -35,7 +35,10 @@ export const findRiskiestUnexplainedOmission = (db: Reader, editionId: string) =
     .limit(1)
     .executeTakeFirst()
 
-/** The engagements of an edition's items, including those that were carried over from an earlier year. */
+/**
+ * Lists the uncancelled engagements for the audits in one edition of an annual plan. Includes engagements carried over
+ * from an earlier year.
+ */
 export const listEditionEngagements = (db: Reader, editionId: string) =>
   db
     .selectFrom('engagement')

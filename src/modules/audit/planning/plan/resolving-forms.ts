@@ -23,7 +23,10 @@ export const riskAssessmentRule = 'comptroller-general/annual-plan-from-risk-ass
 
 const subject = 'AnnualAuditPlan'
 
-/** Restricts a form to the chief audit executive. A form returned as a plain path is offered to every auditor. */
+/**
+ * Builds the link to a form that fixes a compliance breach, and marks it as only for the chief audit executive.
+ * Returning the path alone would offer the form to every auditor.
+ */
 const forChiefAuditor = (href: string, {caller, unitId}: FormToFixBreachContext): FormToFixBreach => ({
   href,
   isAllowed: can(caller.ability, 'propose', subject, {unitId}),
@@ -53,8 +56,8 @@ export async function findFormToFixAnnualPlanBreach(
 }
 
 /**
- * Finds the form that leads towards meeting the rule that each year's audit plan must be approved. If the year has no
- * plan yet, this is the form that creates one.
+ * Finds the form to offer a user when a fiscal year breaches the rule that its audit plan must be approved. If the year
+ * has no plan yet, returns the form that creates one.
  */
 export async function findFormToFixPlanApprovalBreach(
   fiscalYear: number,
@@ -94,7 +97,8 @@ async function assessmentForm(plan: PlanState, context: FormToFixBreachContext):
       ? nextApprovalStep(plan, context)
       : forChiefAuditor(`${riskPath}/correction${year}`, context)
   if (!things) return `${universePath}/new${year}`
-  // The button that reopens a concluded assessment is on the assessment's page.
+  // A finalised risk assessment must be reopened before it can be corrected. Link to its page, which has the button for
+  // that.
   if (plan.completedOn && !plan.correctingSince)
     return forChiefAuditor(`${riskYearPath(fiscalYear)}#page-actions`, context)
   return assessed === things ? forChiefAuditor(`${riskPath}/conclusion${year}`, context) : `${riskGridPath}${year}`
@@ -108,8 +112,9 @@ const nextAuditSteps: Record<string, string> = {
 }
 
 /**
- * Returns the path at which the user can continue the plan's first unfinished audit. If the breach lies in the past,
- * returns instead the path of the form that corrects the record of an audit that ended late.
+ * Returns the page on which to fix the breach 'annual plan not carried out'. Normally this is the next step of the
+ * plan's first unfinished audit. If only correcting the data can still help (`isPast`), it is the correction form of an
+ * audit that ended after the fiscal year.
  */
 async function auditForm(
   {editionId, fiscalYear}: PlanState,

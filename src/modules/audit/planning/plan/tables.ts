@@ -107,7 +107,7 @@ export type PlanItemTable = {
   version: number
 }
 
-/** An unfinished audit of an earlier year that a plan edition drops. */
+/** Records that an edition of the annual plan abandons an unfinished audit from an earlier year, and why. */
 type PlanDropTable = {
   id: string
   editionId: string

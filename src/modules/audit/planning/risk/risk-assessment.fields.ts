@@ -1,4 +1,5 @@
-// The fields of an auditor's scores and of the planning basis.
+// The form fields for scoring risk factors, and for the planning basis (the settings of audit planning, such as the
+// scoring scale).
 import {z} from 'zod'
 import {arabicDigits} from '#thai'
 import {field, type Input} from '#web'

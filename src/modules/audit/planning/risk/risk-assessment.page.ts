@@ -22,7 +22,7 @@ export type RiskPageData = {
   heat: RiskHeatMapCell[]
   agencies: ReadonlyMap<string, Agency>
   rows: RankedAuditable[]
-  /** How many items of the ranking come before this page. */
+  /** The number of ranked areas on the earlier pages of the list. */
   before: number
 }
 

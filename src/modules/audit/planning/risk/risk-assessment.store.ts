@@ -16,8 +16,8 @@ export const riskAssessments = entity('riskAssessment', {
   subject: 'RiskAssessment',
   event: 'audit.risk-assessment',
   name: buildNameLookup('riskAssessment', ({fiscalYear}) => `การประเมินความเสี่ยง พ.ศ. ${fiscalYear}`),
-  // `table` is omitted, because not every row has an event in the audit trail. A year's row is first inserted without
-  // an event, just to hold the count of that year's auditable areas.
+  // The `table` option is deliberately not set, because it makes audit trail verification expect an event for every
+  // row. A year's row is first inserted without an event, only to store its count of auditable areas.
   page: {label: 'audit.record.risk'},
   own: ['version'],
   // These columns are left out of the changes logged in the audit trail. The event for finalising an assessment already

@@ -46,8 +46,8 @@ const levelFromFindingAmounts = ({others, othersAtAgency}: TrackRecord): Level =
   sumExternalFindingAmounts(others) > 0 ? 2 : sumExternalFindingAmounts(othersAtAgency) > 0 ? 1 : null
 
 /**
- * Suggests a score for each risk factor, falling back to the last score if the records give no indication. Open
- * findings can only raise a score.
+ * Suggests a score for each risk factor of an auditable area, based on its records. If the records say nothing about a
+ * factor, its previous score is suggested. Open audit findings set a minimum score, so they never lower a suggestion.
  */
 export function suggestRiskScores(grounds: SuggestionInput): SuggestedRiskScores {
   const {scale, last, track, size} = grounds

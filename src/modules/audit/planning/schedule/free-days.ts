@@ -25,8 +25,8 @@ const filterByAuditors = (
 })
 
 /**
- * Lists an auditor's working days without a slot or leave. Each double-booked day reduces that month's free days by
- * one.
+ * Lists the working days on which an auditor has neither scheduled work nor leave. For each day on which the auditor is
+ * double-booked, one free day of the same month is left out.
  */
 export function listAuditorFreeDays(diary: AuditorAvailability, officialId: string, span: DateSpan): Day[] {
   const own = filterByAuditors(diary, [officialId])

@@ -39,7 +39,10 @@ export const buildSchedulableAuditOptions = (
   })),
 ]
 
-/** Returns the dates of the first run of consecutive planned months. */
+/**
+ * Returns the date range of the first unbroken series of planned months in a fiscal year. For example, November,
+ * December and March give 1 November to 31 December.
+ */
 function firstMonths(year: number, planned: readonly number[]) {
   const all = listMonthsInSpan({fromDay: fiscalYearStart(year), toDay: fiscalYearEnd(year)})
   const first = all.findIndex(({month}) => planned.includes(month))

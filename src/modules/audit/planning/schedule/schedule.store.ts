@@ -50,8 +50,8 @@ export async function listSchedulableEngagements(
     if (!isOfYear || !(carried || unfinishedFieldworkStates.some((each) => each === state))) return []
     const placed = slots
       .filter(({engagementId, toDay}) => engagementId === row.id && (!carried || toDay >= fiscalYearStart(planYear)))
-      // A slot that ended before fieldwork began and has no recorded hours was never used. Its days are left out of the
-      // engagement's total of scheduled person-days.
+      // Do not count the person-days of unused schedule slots. A slot is unused if it ended before fieldwork began and
+      // has no recorded hours.
       .filter(({toDay, isWorked}) => toDay >= (startedOn ?? today) || Number(isWorked))
       .reduce((sum, {personDays}) => sum + personDays, 0)
     const months = item && planYear === (year ?? planYear) ? item.months : []

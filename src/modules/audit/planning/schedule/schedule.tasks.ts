@@ -7,7 +7,7 @@ import {listLedEngagements} from '../../tasks/tasks.store.ts'
 import {listAuditorSlotsStartingBy} from './schedule.store.ts'
 import {scheduleYearPath} from './slot.ts'
 
-/** How many days before its first day a slot appears on the start page. */
+/** An auditor's start page shows scheduled audit work this many days before the work begins. */
 const daysAhead = 14
 
 /**

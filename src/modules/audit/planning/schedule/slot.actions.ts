@@ -169,8 +169,8 @@ export async function assertAuditorsNotBarred(
 }
 
 /**
- * Options for saving a slot. `alone` moves it without the rest of the team, and `unmerged` keeps it separate from
- * adjacent slots.
+ * Options for saving a period (slot) for which an auditor is booked. `alone` moves only this auditor, not the rest of
+ * the team. `unmerged` stops the slot from being merged with adjacent slots.
  */
 type Options = AcceptedSlotWarnings & {alone?: boolean; unmerged?: boolean}
 
@@ -185,10 +185,10 @@ export async function resolveEngagementToSchedule(tx: Tx, what: string): Promise
 }
 
 /**
- * Schedules an auditor for an engagement, and adds the auditor to its team. For an item of the approved plan, opens its
- * engagement first.
- * @returns the path of the schedule that shows the slot
- * @throws Refusal invalid at fields with impossible values, with any `warnings` in its detail
+ * Books an auditor's days for an engagement, and adds the auditor to its team. If `what` names an item of the approved
+ * audit plan, an engagement is opened for that item first.
+ * @returns the path of the schedule page that shows the booking
+ * @throws Refusal invalid for fields with impossible values; its detail carries any `warnings`
  */
 export const scheduleAuditor = (
   tx: Tx,
@@ -261,7 +261,8 @@ export async function moveSlot(
     await assertAuditorsNotBarred(tx, engagement, distinct(team.map((each) => each.officialId)), slot.fromDay)
     await joinTeam(tx, engagement, slot.officialId, slot)
   }
-  // Slots are not merged if only the person-days change, so that the parts of a split slot stay separate.
+  // Merge with adjacent slots only if the auditor or the dates changed. Otherwise, editing the person-days of a slot
+  // that was split would join its parts again.
   if (!unmerged && (['officialId', 'fromDay', 'toDay'] as const).some((name) => row[name] !== slot[name]))
     for (const each of team) await mergeAdjacentSlots(tx, engagement, each)
   return scheduleYearPath(fiscalYearOf(slot.fromDay))
@@ -372,8 +373,9 @@ export async function truncateSlot(tx: Tx, {id, version}: EngagementSlotTable, d
 }
 
 /**
- * Ends each slot of an engagement on its auditor's last day in the audit unit. Other auditors may already be scheduled
- * in place of the later days, and a handover would otherwise assign those days a second time.
+ * If an auditor is leaving the audit unit, removes their scheduled days on this engagement after their last day. Other
+ * auditors may already have been scheduled to cover those days. Handing the days over to a successor would then
+ * schedule the same work twice.
  */
 export async function truncateDepartingAuditorsSlots(tx: Tx, engagementId: string, unitId: string): Promise<void> {
   const all = await listEngagementSlots(tx.db, engagementId)

@@ -129,7 +129,10 @@ function warningWidgets({detail}: FormState, t: Translate) {
   return {accept: {options}, reason: typeof detail.recordedReason === 'string' ? {initial: detail.recordedReason} : {}}
 }
 
-/** Lists each unaccepted warning once in the summary of a refused form, and says how to continue. */
+/**
+ * Adjusts the slot form when it was rejected because of scheduling warnings. The error summary lists each warning that
+ * the user has not yet accepted, and the `accept` field explains how to save anyway.
+ */
 function explainWarnings<Page extends {form: FormModel}>(page: Page, {problems}: FormState, t: Translate) {
   const {form} = page
   const isWarning = ({href}: FormModel['errors'][number]) => href?.startsWith('#f-accept') === true

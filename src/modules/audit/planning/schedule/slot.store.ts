@@ -119,7 +119,7 @@ export const listAuditorSlotsInPeriod = (db: Reader, officialId: string, {fromDa
     .orderBy('engagementSlot.fromDay')
     .execute()
 
-/** The members of an engagement's team on a day or later. */
+/** Lists an engagement's team members, except those who left the team before `day`. */
 export const listTeamMembersFromDate = (db: Reader, engagementId: string, day: Day): Promise<EngagementMemberTable[]> =>
   db
     .selectFrom('engagementMember')

@@ -134,7 +134,10 @@ export const isSlotOnlyShortened = (before: SlotPlacement, after: SlotPlacement)
   after.toDay < before.toDay &&
   after.personDays <= before.personDays
 
-/** The two parts of a slot that is split on a day. Together they have the same days and person-days as before. */
+/**
+ * Splits an auditor's scheduled period in two, with the second part starting on `onDay`. The person-days are divided in
+ * proportion to each part's working days, and their total stays the same.
+ */
 export function splitSlotPeriod(slot: DateSpan & {personDays: number}, onDay: Day, calendar: Calendar) {
   const spans = [
     {fromDay: slot.fromDay, toDay: addDays(onDay, -1)},
@@ -143,7 +146,8 @@ export function splitSlotPeriod(slot: DateSpan & {personDays: number}, onDay: Da
   const working = spans.map((span) => countSpanWorkingDays(span, calendar))
   const weights = working.some((days) => days > 0) ? working : spans.map(countSpanDays)
   const [share = 0] = apportionByWeight(slot.personDays, weights)
-  // Each part gets at least one person-day, and no more person-days than it has calendar days.
+  // Divide the slot's person-days between its two new date ranges. Each range gets at least one person-day, and at most
+  // one per calendar day.
   const [first, second] = spans
   const minDays = Math.max(1, slot.personDays - countSpanDays(second))
   const maxDays = Math.min(slot.personDays - 1, countSpanDays(first))
@@ -158,14 +162,16 @@ export function splitSlotPeriod(slot: DateSpan & {personDays: number}, onDay: Da
 export function calculateMovedSlotEnd(slot: SlotPlacement, fromDay: Day, calendar: Calendar): Day {
   if (fromDay === slot.fromDay) return slot.toDay
   const count = countSpanWorkingDays(slot, calendar)
-  // A slot that relies on work during weekends or holidays keeps its number of calendar days.
+  // A slot with more person-days than working days includes weekend or holiday work. When moving it, keep its length in
+  // calendar days instead of working days.
   if (count < slot.personDays) return addDays(fromDay, countSpanDays(slot) - 1)
   return listSpanWorkingDays({fromDay, toDay: addDays(fromDay, 2 * count + 30)}, calendar)[count - 1]!
 }
 
 /**
- * Calculates the new dates of a team member's slot when another slot moves from `before` to `after`. A slot with the
- * same old dates gets the same new dates. Any other slot shifts by the same number of working days.
+ * Moves a team member's scheduled work period (slot) along with another slot that moved from `before` to `after`. If
+ * both slots had the same dates, this one gets the same new dates. Otherwise it shifts by as many working days as the
+ * other slot did.
  */
 export function shiftTeamSlotDates(
   slot: SlotPlacement,
@@ -208,9 +214,8 @@ export const withWorkingDays = <S extends DateSpan>(slot: S, calendar: Calendar)
 })
 
 /**
- * Counts the working days that a slot has lost to holidays added since it was scheduled. Scheduling more person-days
- * than working days requires a reason. A slot without a reason is therefore assumed to have had at least as many
- * working days as person-days.
+ * Counts the working days that a schedule slot has lost because holidays were added later. If the slot has no `reason`,
+ * it is assumed to have had at least `personDays` working days. With fewer, the user would have had to give a reason.
  */
 export const countDaysLostToHolidays = (slot: EngagementSlotTable, calendar: Calendar): number =>
   Math.max(slot.workingDays ?? 0, slot.reason === null ? slot.personDays : 0) - countSpanWorkingDays(slot, calendar)

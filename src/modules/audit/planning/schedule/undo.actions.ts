@@ -1,4 +1,4 @@
-// Undoes a change of slots that was made on the chart.
+// Lets a user undo a change that they made to auditors' time slots on the schedule chart.
 import {type Tx, translator} from '#core'
 import {conflict} from '#lib'
 import {lockOpenEngagement} from '../../fieldwork/engagement/engagement.actions.ts'

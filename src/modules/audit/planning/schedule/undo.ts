@@ -1,4 +1,5 @@
-// The data with which the timeline chart undoes a change to slots. The browser stores it and sends it back unchanged.
+// The data needed to undo a change to the auditors' schedule. The timeline page keeps it in the browser, and sends it
+// back unchanged when the user chooses undo.
 import {z} from 'zod'
 import {idPattern} from '#lib'
 import {isDay} from '#thai'
@@ -24,7 +25,11 @@ const previous = placing
   .extend({reason: optionalText(20_000).nullable()})
   .refine((slot) => slot.personDays <= countSpanDays(slot) && countSpanDays(slot) <= maxSlotDays)
 
-/** `saved` is null for a slot that the change removed by merging it, and `previous` is null for a slot that it added. */
+/**
+ * The data needed to undo a schedule change. Each affected slot (an auditor's booked dates) is given before the change
+ * (`previous`) and after it (`saved`). `previous` is null for a new slot, and `saved` is null for one merged into
+ * another.
+ */
 const undoSchema = z.object({
   engagementId: z.string().regex(idPattern),
   changes: z.array(z.object({saved: placing.nullable(), previous: previous.nullable()})).max(maxChanges),

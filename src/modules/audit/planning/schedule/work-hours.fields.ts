@@ -1,4 +1,4 @@
-// The fields of hours worked.
+// The form fields for recording the hours that an auditor worked.
 import {z} from 'zod'
 import {arabicDigits} from '#thai'
 import {field, type Input} from '#web'

@@ -92,7 +92,7 @@ export type ListedAuditable = RowOf<typeof listColumns>
 export type ExportedAuditable = RowOf<typeof exportColumns>
 export type RankedAuditable = RowOf<typeof rankingColumns>
 
-/** The columns, index and order with which one list reads the auditable areas. */
+/** Describes one query on the auditable areas: the columns to select, the database index to use and the sort order. */
 type IndexScan<R> = ConcatenatedColumns<R> & {name: string; index: string; direction: '' | ' desc'}
 
 const inOrder = {index: 'auditable_in_order', order: ['sortKey', 'id'], direction: ''} as const

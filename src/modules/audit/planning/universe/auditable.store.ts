@@ -84,8 +84,9 @@ export async function filterYearAuditableIds(
 }
 
 /**
- * Recalculates which auditable areas are within the unit's remit, from `fromYear` until the next year that has its own
- * planning criteria (`before`).
+ * Recalculates which areas the audit unit may audit: those with no budget source or one listed in `sources`. Covers the
+ * fiscal years from `fromYear` up to, but excluding, `before`. That is the next year with its own planning criteria, if
+ * any.
  */
 export async function recalculateAreasWithinRemit(
   db: Writer,

@@ -4,7 +4,7 @@ import type {Agency} from '../../agencies.ts'
 import {auditableIdentityKey} from './auditable.ts'
 import table from './office-duties.json' with {type: 'json'}
 
-/** All duties, as suggestions for a text field. */
+/** The names of all duties of the Provincial Office, offered as suggestions in a text field. */
 export const officeDutyNames: readonly string[] = table.groups.flatMap(({duties}) => duties)
 
 export const officeDutyGroupKeys: readonly string[] = table.groups.map(({key}) => key)
@@ -13,7 +13,7 @@ type OfficeDuty = {
   /** The duty's form value, made of its group's key and its position in the group. */
   key: string
   name: string
-  /** Whether the year's audit universe already contains the duty. */
+  /** Whether this duty is already one of the year's auditable areas. */
   there: boolean
 }
 

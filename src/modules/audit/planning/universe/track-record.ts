@@ -19,9 +19,8 @@ export type AuditHistoryEntry = {id: string; title: string; fiscalYear: number; 
 export type ExternalFindingSummary = {id: string; title: string; source: string; agencyId: string; money: number}
 
 /**
- * The data from which the audit histories of auditable areas are built. `line` identifies the area that an audit or
- * finding concerns, by the ID that the area shares with its copies in other years. `kin` holds the rows of those areas
- * from all years.
+ * The input for building each auditable area's audit history. An area has a separate row for each year, and `kin` holds
+ * the rows of all years. Those rows share one ID, which an audit or finding refers to in `line`.
  */
 export type TrackRecordSources = {
   audits: (AuditHistoryEntry & {line: string})[]
@@ -31,7 +30,10 @@ export type TrackRecordSources = {
 
 export type TrackRecord = {
   lastAuditedOn: Day | null
-  /** The number of open findings: those entered for earlier years, plus those followed up in Mukda (`followed`). */
+  /**
+   * The total number of open findings in this auditable area. It adds the number entered by hand for earlier years to
+   * `followed`, the number tracked in Mukda.
+   */
   openFindings: number
   followed: number
   audits: AuditHistoryEntry[]

@@ -48,8 +48,8 @@ export const buildBilingualAllowedValues = (key: string, values: readonly string
 
 export function buildUniverseTableForm(units: ColumnAllowedValues): ImportTableDefinition<UniverseField> {
   /**
-   * Resolves an agency name. The sheet has no separate column for groups, so a group name that several offices share
-   * must be written with its office.
+   * Finds the unit named in the sheet's agency column. Several offices may have a sub-unit (group) of the same name.
+   * The cell must then name the office too, because the sheet has no separate column for groups.
    */
   const read: ColumnAllowedValues['read'] = (name, within) => {
     const unit = units.read(name, within)
@@ -58,8 +58,8 @@ export function buildUniverseTableForm(units: ColumnAllowedValues): ImportTableD
   }
   const labels: Partial<Record<UniverseField, ColumnAllowedValues>> = {
     agencyId: {...units, read},
-    // A heading row inside the spreadsheet may name the agency of the rows below it, but is never read as their type of
-    // auditable area. If the sheet gives no types, the user is asked to choose one type for all rows.
+    // A spreadsheet may group its rows under subheadings. These can name the agency, but are never read as the type of
+    // auditable area. If the sheet gives no types, the user is asked to choose one for all rows.
     kind: {...buildBilingualAllowedValues('audit.auditable.kind', auditableKinds), inLine: () => []},
     budgetSource: buildBilingualAllowedValues('audit.source', budgetSources),
   }
@@ -71,7 +71,10 @@ export function buildUniverseTableForm(units: ColumnAllowedValues): ImportTableD
 const readAmount = ({values, written}: TableRow, field: UniverseField) =>
   typeof written[field] === 'number' ? written[field].toFixed(2) : values[field]
 
-/** Subtracts the findings that are followed up in Mukda from a row's number of open findings. */
+/**
+ * Returns how many of a spreadsheet row's `open` audit findings are not tracked in Mukda. `followed` is the cell text
+ * that gives the number that are tracked.
+ */
 const countUntrackedFindings = (open: number, followed = ''): number =>
   /^\d+$/.test(followed) ? Math.max(0, open - Number(followed)) : open
 

@@ -1,4 +1,5 @@
-// The page of a fiscal year's universe, with search, filters and paging.
+// The page that lists a fiscal year's audit universe, meaning all areas that could be audited. It has search, filters
+// and paging.
 
 import type {Ability, Translate} from '#core'
 import {createObjectCache} from '#lib'

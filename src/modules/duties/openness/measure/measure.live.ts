@@ -1,4 +1,5 @@
-// The live pages for the anti-corruption plan, the integrity plan, and their reports.
+// Generates public disclosure pages from the current records, for the anti-corruption plan, the integrity plan and the
+// reports on both.
 import type {LivePage, LivePageBlock, LivePageRequest} from '#services/live-pages'
 import {formatBaht, formatDay} from '#thai'
 import {

@@ -109,7 +109,7 @@ export const listIntegrityMeasures = (db: Reader, unitId: string, year: number) 
     .orderBy('id')
     .execute()
 
-/** Measures of earlier years whose result was never written down. */
+/** Lists the measures in earlier years' integrity and anti-corruption plans for which no result has been recorded. */
 export const listEarlierUnreportedMeasures = (db: Reader, ability: Ability, year: number) =>
   integrityMeasureEntity
     .all(db, ability)

@@ -22,7 +22,7 @@ export const docketListSource = (
   columns: [
     {name: 'title', label: t('docket.field.title'), value: (row) => row.title, sortOnly: true},
     {name: 'reference', label: t('docket.field.reference'), value: (row) => row.reference, sortOnly: true},
-    // Sorting only, because counting by accused would put their names into URLs.
+    // Users may sort by the accused, but not group by them. The link to a group would put the person's name in a URL.
     {name: 'accused', label: t('docket.accused'), value: formatAccusedNames, sortOnly: true},
     {name: 'category', label: t('docket.field.category'), value: (row) => formatDocketCategory(row, t)},
     {name: 'receivedOn', label: t('docket.field.receivedOn'), kind: 'day', value: (row) => row.receivedOn},

@@ -7,7 +7,10 @@ import {type DocketListQuery, docketPageSize} from './list.ts'
 
 type Values = Record<string, string | undefined>
 
-/** Converts the list's filters to query parameters. Search terms use the key `word <word index> <spelling index>`. */
+/**
+ * Converts the docket list's filters to SQL parameter values. Each spelling variant of a search word gets its own key.
+ * For example, `word 0 1` is the second spelling of the first word.
+ */
 export function buildDocketQueryValues({q, year, after}: DocketListQuery): Values {
   const words = q.split(' ').filter(Boolean)
   const spellings = words.flatMap((word, at) =>
@@ -28,8 +31,8 @@ function searchWordCondition(spellings: readonly unknown[]) {
 }
 
 /**
- * Builds the query for one page of dockets plus one extra row, newest first. Other conditions avoid indexes, so that
- * the database uses an index in this sort order.
+ * Builds the query for one page of dockets, newest first. It fetches one extra row to detect a next page. Some filters
+ * are wrapped in `withoutIndex`, so that the database picks the index that matches the sort order.
  */
 export function buildDocketListQuery(
   db: Reader,

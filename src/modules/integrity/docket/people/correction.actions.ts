@@ -31,8 +31,9 @@ import {definePeopleForm, docketFormProblem} from './people.ts'
 import {refreshAccessAndAssertStaffed} from './person-choice.ts'
 
 /**
- * Finds the step that was recorded when the docket was opened and holds a date before its receipt. That date is when
- * the Damrongtham centre received the complaint or, for a grievance, when the official learned of its cause.
+ * Finds the docket's opening step, with the date on which the case first arose. For a complaint taken over from the
+ * Damrongtham centre, that is when the centre received it. For a grievance, it is when the official learned of its
+ * cause.
  */
 function findOriginStep(at: DocketStepContext) {
   const [step] = filterStepsByKind(at, 'taken-over', 'grievance-filed')
@@ -205,15 +206,16 @@ const wasWithdrawnWith = ({details, words}: DocketStep<'entry-withdrawn'>, row: 
   details.stepIds?.includes(row.id) ?? (row.state === 'withdrawn' && row.withdrawnReason === words)
 
 /**
- * The step types that are not restored when a withdrawn docket is reinstated, and must be recorded again. A joining is
- * not restored because the other docket may have closed since. A referral to a committee is not restored because the
- * committee's item was withdrawn.
+ * When a withdrawn docket is reinstated, these steps are not restored and must be recorded again. For 'joined', the
+ * docket that it was merged into may have closed since. For 'sent-to-committee', the committee's agenda item was
+ * withdrawn.
  */
 const unrestorableStepKinds: DocketStep['kind'][] = ['joined', 'sent-to-committee']
 
 /**
- * Restores a step that was withdrawn with its docket.
- * @returns false if the step no longer fits the registers, which must not prevent the docket's reinstatement
+ * Restores a step that was withdrawn together with its docket.
+ * @returns false if the step cannot be restored, for example because its order number is no longer available. The
+ * docket is reinstated even then.
  */
 async function restoreStep(
   tx: Tx,

@@ -67,7 +67,8 @@ export const grantDocketReadAccessForm = definePeopleForm({
     ...(await buildPersonChoiceFields(at, [
       'chief-auditor',
       'auditor',
-      // These roles can verify a scan while the usual verifier is away.
+      // Users with the following roles can be given read access so that they can verify a scanned document while the
+      // usual verifier is away.
       'head-of-office',
       'deputy-governor',
       'governor',

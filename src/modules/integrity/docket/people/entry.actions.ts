@@ -29,8 +29,8 @@ const staffChannels: ComplaintChannel[] = complaintChannels.filter(
 )
 
 /**
- * Whether staff may correct a docket's text. They may not if it came directly from the public page or the centre, so
- * that they cannot suppress a complaint.
+ * Whether staff may edit a docket's text. They may not if the complaint came directly from the public web form or the
+ * Damrongtham centre. This stops staff from suppressing a complaint by rewriting it.
  */
 export async function canRewordDocket(db: Reader, {docket}: Dossier): Promise<boolean> {
   if (docket.channel === 'web' || docket.state === 'withdrawn') return false
@@ -85,7 +85,8 @@ function buildRewordingFields(at: DocketStepContext): ask.StepQuestions {
   }
   if (docket.kind === 'grievance') return {what: textAsk('what')}
   const textAsks = Object.fromEntries(textColumns.map((name) => [name, textAsk(name)]))
-  // This channel cannot be changed, because the handover record and the deadlines depend on it.
+  // If the complaint came through the Damrongtham centre, do not offer to change its channel. The record of its
+  // handover and its deadlines depend on that channel.
   if (docket.channel === 'damrongtham') return textAsks
   return {
     channel: ask.singleChoice(ask.translatedChoices('docket.channel', staffChannels), {
@@ -102,7 +103,10 @@ const listChangedFields = (at: DocketStepContext, input: Record<string, unknown>
     (name) => name in buildRewordingFields(at) && input[name] !== at.docket[name],
   )
 
-/** Derives a docket's `sender` and `anonymous` columns from its new channel. */
+/**
+ * Recalculates a docket's `sender` and `anonymous` columns when the channel through which the complaint arrived is
+ * corrected.
+ */
 async function deriveSenderColumns({db, docket}: DocketStepContext, channel: string) {
   if (complaintChannelsFromAuthorities.includes(channel))
     return {sender: thai(`docket.channel.${channel}`), anonymous: 0}

@@ -61,7 +61,10 @@ export async function buildAccusedActionLinks(reading: DocketPageContext) {
   }
 }
 
-/** Lists the unbarred office holders who are named in a statement. The case manager decides whether to bar them. */
+/**
+ * Lists the office holders who are named in a statement in this case but are not yet excluded from it. The case manager
+ * decides whether to exclude them.
+ */
 async function listMentionedOfficeHolders({opened, deps}: DocketPageContext): Promise<string[]> {
   const statements = opened.steps.flatMap(({kind, words: text}) =>
     kind === 'statement' || kind === 'heard' ? (text ?? []) : [],

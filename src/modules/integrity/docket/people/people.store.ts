@@ -14,8 +14,8 @@ export const listAccountsWithRoles = (db: Reader, roles: readonly Role[], day: D
     .execute()
 
 /**
- * Selects the assignments that give no access until an account is confirmed, each with the account to confirm.
- * `assigned` limits them to the user's dockets.
+ * Selects the people who are assigned to a docket but cannot open it until their user account is confirmed. Each row is
+ * joined to that account. `assigned` limits the query to the current user's dockets.
  */
 const selectUnconfirmedDuties = (db: Reader, assigned: SqlCondition) =>
   db

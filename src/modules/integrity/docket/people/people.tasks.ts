@@ -4,8 +4,8 @@ import {docketPath} from '../docket.ts'
 import {docketsWithoutCustodian, listAssigneesAwaitingConfirmation} from './people.store.ts'
 
 /**
- * Returns a task that counts the assignees' accounts awaiting confirmation. It links to a docket of the first such
- * account.
+ * Returns a to-do task that counts the people assigned to dockets whose user accounts still need confirming. The task
+ * links to one of the first person's dockets.
  */
 export async function accountConfirmationTasks({db}: Deps, {ability}: Caller): Promise<Task[]> {
   const waiting = await listAssigneesAwaitingConfirmation(db, ability)

@@ -28,7 +28,7 @@ export type DocketPeopleFormDefinition<A extends StepQuestions = StepQuestions> 
   /** The form is a correction, so its consequences are previewed before saving. */
   isCorrection?: true
   asks(at: PeopleFormContext): A | Promise<A>
-  /** Validates the combination of those answers that could be parsed. */
+  /** Runs the validation that involves several form fields. `input` omits any field whose value could not be parsed. */
   problems?(at: PeopleFormContext, input: Partial<StepAnswers<A>>): Problem[] | Promise<Problem[]>
   act(tx: Tx, at: PeopleFormContext, input: StepAnswers<A>): Promise<unknown>
 }

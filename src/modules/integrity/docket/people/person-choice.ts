@@ -17,7 +17,10 @@ export const officialLookupContext = ({db, docket, today}: DocketStepContext) =>
   day: today,
 })
 
-/** Builds the fields for choosing a person. The list offers the holders of `roles`, and `others`. */
+/**
+ * Builds the form fields for choosing a person, by account or as an official. The account choices are the users who
+ * hold one of `roles`, plus the people in `others`.
+ */
 export async function buildPersonChoiceFields(
   at: DocketStepContext,
   roles: readonly Role[],
@@ -54,8 +57,8 @@ export async function resolveChosenPerson(
 }
 
 /**
- * Validates that exactly one person was chosen. `against` checks that person further, and reports at the field in which
- * they were chosen.
+ * Validates that the user chose either an account or an official, but not both. It then runs the extra check `against`
+ * on that person, passing the name of the field to show any error at.
  */
 export async function validateChosenPerson(
   at: DocketStepContext,

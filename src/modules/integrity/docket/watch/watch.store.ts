@@ -53,7 +53,10 @@ export const listFallbackManagerGrants = (db: Reader) =>
     .where((where) => where('awaitsSecond', '=', 0).or('confirmedAt', 'is not', null))
     .execute()
 
-/** Whether any of these mandates or accounts belongs to an office that can receive dockets or their documents. */
+/**
+ * Whether a change to these accounts or mandates could affect who handles dockets. That is so if an account has a case
+ * manager's role, or if a mandate is for any position other than a unit head.
+ */
 export async function affectsDocketHandlingPosition(
   db: Reader,
   mandateIds: string[],

@@ -26,8 +26,8 @@ import {
 type PeopleFilter = Parameters<typeof loadDocketBatch>[2]
 
 /**
- * Yields the IDs of the dockets that need `refreshDocketAccess`, without locking them. A closed docket keeps its case
- * manager's role even while that office is vacant.
+ * Yields the IDs of the dockets whose access rights are out of date and need `refreshDocketAccess`. It takes no locks.
+ * A closed docket stays assigned to the same case manager role, even while no one holds that role.
  */
 async function* findDocketsNeedingRefresh(
   db: Reader,
@@ -138,7 +138,8 @@ export async function syncDocketAccess(tx: Tx, events: readonly RecordedEvent[])
   await reconsiderBars(tx, idsOf(/^identity\.account\.(renamed|tied)$|^personnel\.entry\.(corrected|removed)$/))
   await alertNewFallbackManagers(tx, idsOf(/^identity\.role-grant\.(made|confirmed)$/))
   const ofOffice =
-    // Merging personnel files can show that a docket concerns any of its readers, so all dockets are checked.
+    // Recheck access to all dockets after two personnel files are merged. The merge may reveal that someone who can
+    // read a docket is personally involved in it.
     idsOf(/^personnel\.former-file\.merged$/).length > 0 ||
     grants.some(({role}) => caseManagerRoles.some((desk) => desk === role)) ||
     (await affectsDocketHandlingPosition(tx.db, idsOf(/^mandate\./), idsOf(/^identity\.account\.closed$/), tx.today))

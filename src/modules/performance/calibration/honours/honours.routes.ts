@@ -54,8 +54,9 @@ export function honoursRoutes(router: Routes, deps: Deps): void {
     },
     fields: {...honoursFields, ...originalFields},
     adapt: ({round}) => ({percents: buildIncreasePercentRows(parseRatingBands(round))}),
-    // The salary increase percentages are normally published with the salary round, so this form hides their fields.
-    // The fields remain for API clients, and for announcements that already have percentages to correct.
+    // Hide the fields for each rating's salary increase percentage, because these percentages are normally published
+    // with the salary round. Keep the fields for API clients, and when the announcement already has percentages that
+    // may need correcting.
     widgets: ({round, honours}, _, ctx) =>
       wantsJson(ctx) || (honours && parseAnnouncedRaisePercents(honours).length > 0)
         ? {}

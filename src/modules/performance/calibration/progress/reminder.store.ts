@@ -46,7 +46,10 @@ const countShares = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
     ),
 )
 
-/** Counts the appraisal segments for which the user has been reminded to finalise indicators or to score. */
+/**
+ * Counts the appraisal segments (the parts of an appraisal that each assessor scores) about which the user has been
+ * reminded. The reminder is either to finalise the indicators or to enter scores.
+ */
 export async function countRemindedAppraisalSegments(db: Reader, ability: Ability): Promise<number> {
   const [row] = await countShares(db, {rows: visible(ability, 'assess', 'AppraisalShare', 'appraisalShare')})
   return Number(row?.count ?? 0)

@@ -11,7 +11,7 @@ const scoreFields = {results: 'resultsScore', behaviour: 'behaviourScore', score
 type ScoresRead = {
   round: CalibrationRound | null
   directory: UnitDirectory
-  /** Reads the first rows of the list with the query that also serves its pages. */
+  /** Loads the first `limit` appraisal scores, using the same query as the paginated score list. */
   readRows(limit: number): Promise<AppraisalScoreRow[]>
 }
 

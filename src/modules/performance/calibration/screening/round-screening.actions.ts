@@ -14,7 +14,10 @@ import {hasUndecidedScoreListObjection} from './screening.store.ts'
 
 type Screening = {screenedOn: Day; screening: string}
 
-/** Stores the screening of a locked round, and releases the imported results that have waited for it. */
+/**
+ * Saves the committee's screening of an appraisal round, which the caller must have locked. Imported results that were
+ * waiting for the screening are then released, unless an objection to a score list is still undecided.
+ */
 export async function saveRoundScreening(tx: Tx, round: AppraisalRoundTable, input: Screening): Promise<void> {
   await appraisalRounds.change(tx, round, input, 'screening-recorded')
   if (await hasUndecidedScoreListObjection(tx.db, round.id)) return

@@ -99,7 +99,8 @@ export async function recordScreeningOpinion(tx: Tx, roundId: string, input: Opi
   const form = input.form === null ? null : await appraisalForms.locked(tx, input.form, null)
   if (form && form.officialId === tx.actor.officialId) throw forbidden()
   if (form && !screenableAppraisalStates.includes(form.state)) throw conflict('calibration.problem.notScored')
-  // Skip the date check for an imported total, because its time of entry is not the time at which it was scored.
+  // The screening meeting must not be dated before the scoring. Skip this check for an imported appraisal, whose
+  // timestamp says when it was imported rather than when it was scored.
   const scoredAt = form
     ? isImportedAppraisal(form)
       ? null
@@ -128,8 +129,8 @@ export async function recordScreeningOpinion(tx: Tx, roundId: string, input: Opi
 }
 
 /**
- * Returns true if an opinion agrees with the whole round's list. Such an opinion is also stored as the round's
- * screening, so that it need not be entered twice.
+ * Whether a screening committee's opinion approves all results of an appraisal round, rather than those of one unit or
+ * person. Such an opinion is also copied to the round's own screening fields, so that users need not enter it twice.
  */
 const isConsentToAll = (row: Pick<AppraisalOpinionTable, 'appraisalId' | 'unitId' | 'agrees'>): boolean =>
   row.agrees === 1 && row.appraisalId === null && row.unitId === null
@@ -177,7 +178,8 @@ export async function withdrawScreeningOpinion(tx: Tx, roundId: string, id: stri
   await requireScreeningForOpinion(tx, roundId)
   const round = await appraisalRounds.locked(tx, roundId, null)
   const row = orNotFound(await lockScreeningOpinion(tx.db, roundId, id))
-  // Withdrawing an answered opinion also deletes the decision on it, which only HR may do.
+  // If the screening committee's opinion has already been decided on, withdrawing it deletes that decision too. Only HR
+  // may do that.
   if (row.answer !== null) tx.require('edit', 'AppraisalRound', round)
   const form = row.appraisalId === null ? null : await appraisalForms.locked(tx, row.appraisalId, null)
   if (form && form.officialId === tx.actor.officialId) throw forbidden()

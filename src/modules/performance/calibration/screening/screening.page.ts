@@ -17,7 +17,10 @@ type ScreeningPageData = {
   directory: CalibrationUnitDirectory
 }
 
-/** What an opinion is about: an official, an office or the whole list. */
+/**
+ * Returns a label for what a screening committee's opinion is about: one official, one office or the whole list of
+ * scores.
+ */
 const describeOpinionSubject = (
   row: ScreeningOpinionRow,
   directory: CalibrationUnitDirectory,

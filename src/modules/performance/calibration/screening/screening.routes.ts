@@ -162,7 +162,10 @@ async function loadRoundForOpinion(ctx: Ctx, deps: Deps) {
   return {id, screening}
 }
 
-/** The official or office that an opinion is to be about; `name` is null for the whole list. */
+/**
+ * Reads from the request which official or office the screening committee's opinion is about. Returns that name and the
+ * form's hidden fields. `name` is null for an opinion on the whole appraisal round.
+ */
 async function opinionSubject(ctx: Ctx, {db}: Deps, roundId: string) {
   const params = ctx.method === 'POST' ? ctx.state.body : parseQueryParams(ctx)
   const idIn = (value: unknown) => (typeof value === 'string' && idPattern.test(value) ? value : null)

@@ -10,8 +10,8 @@ const ofRound = {subject: roundSubject, of: 'roundId', event: 'performance.appra
 export const appraisalScreenings = withEvents('appraisalScreening', {...ofRound, unlogged: ['committeeUnitId']})
 
 /**
- * The event options for screening opinions. The histories do not display the committee's opinion, because fewer people
- * may read the opinion than the history.
+ * The audit trail options for a screening committee's opinions on appraisals. A record's history does not show the
+ * opinion itself, because some users may read the history but not the opinion.
  */
 const eventOptions = {
   as: {meetingNumber: 'meeting', answerReason: 'reason', answeredOn: 'day'},

@@ -87,11 +87,13 @@ export const formatScoreHundredths = (hundredths: number): string => formatDecim
 type GroupingInput = Pick<ScoreDistributionPageData, 'round' | 'counts' | 'directory' | 'names'>
 type Group = ScoreDistribution & {id: string; name: string; href: string | null}
 
-/** The difference between a group's mean and the mean of all, with its sign. */
+/** Formats how far a group's mean score is above or below the overall mean, such as `+1.25` or `−0.50`. */
 const formatMeanDifference = (mean: number, all: number): string =>
   `${mean > all ? '+' : mean < all ? '−' : ''}${formatScoreHundredths(Math.abs(mean - all))}`
 
-/** The scores of each office, in the order of the directory. */
+/**
+ * Calculates each office's distribution of appraisal scores. The offices are listed in the order of the unit directory.
+ */
 function unitGroups({counts, directory, round}: GroupingInput, bands: readonly RatingBand[]): Group[] {
   const byOffice = Map.groupBy(counts, ({who}) => directory.get(who ?? '')?.officeId ?? '')
   return [...directory.values()].flatMap(({id, label}) => {

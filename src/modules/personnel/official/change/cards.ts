@@ -14,8 +14,8 @@ export const fileCardCorrectionPath = (officialId: string, card: PersonnelFileCa
   `${officialPath(officialId)}/correction?card=${card}`
 
 /**
- * Parses the comma-separated `card` parameter into the cards to show; an empty list means the whole form. A card with a
- * validation problem is added, so that the user can correct the field.
+ * Reads which sections (cards) of a personnel file to edit from the comma-separated `card` parameter. An empty result
+ * means the whole form. Sections with a validation error are added, so that the user can fix it.
  */
 export function listFileCardsToEdit(
   parameter: string | undefined,
@@ -30,7 +30,10 @@ export function listFileCardsToEdit(
   return [...new Set(cards)]
 }
 
-/** The names of the fields that the form for these cards leaves out. */
+/**
+ * A personnel file is shown as cards (sections) that can be edited separately. Lists the fields that belong to none of
+ * the given cards, and that their edit form therefore omits. An empty `cards` means the full form.
+ */
 export function listFieldsOutsideCards(cards: readonly PersonnelFileCard[]): string[] {
   if (cards.length === 0) return []
   const inside = cards.flatMap((card) => fieldNamesByFileCard[card])
@@ -40,8 +43,8 @@ export function listFieldsOutsideCards(cards: readonly PersonnelFileCard[]): str
 }
 
 /**
- * Fills the request body with stored values for the fields outside the edited cards, so that a partial personnel form
- * can be validated like the full form.
+ * A user can edit just some sections (cards) of a personnel file. This fills the request body with the stored values of
+ * all other fields, so that it can be validated like the full form.
  */
 export function fillOmittedCardFields(
   body: OfficialFormBody,

@@ -16,7 +16,9 @@ import {civilServant} from '../official.ts'
 import type {OfficialRow} from '../official-row.ts'
 import {type Sex, sexes} from '../sex.ts'
 
-/** The fields that the form has but the workbook does not. */
+/**
+ * The fields of an official that can be entered in the web form, but have no column in the personnel import workbook.
+ */
 type Circumstances = Pick<
   OfficialRow,
   | 'retiresOn'
@@ -94,7 +96,10 @@ const readTextField = (body: OfficialFormBody, field: string): string => {
   return typeof value === 'string' ? value : ''
 }
 
-/** The hints that also make sense outside a spreadsheet. */
+/**
+ * The form reuses the workbook import's validation, whose errors come with hints. These are the message keys of the
+ * hints that also make sense in a web form.
+ */
 const formHintKeys = new Set(['workbook.choices', 'workbook.title.split', 'workbook.positionType.ofLevel'])
 
 function formCells(body: OfficialFormBody): FieldCells & {problems: Problem[]} {
@@ -158,8 +163,8 @@ const emptyCircumstances: Circumstances = {
 }
 
 /**
- * Validates the dates of retirement (not before birth), probation (not before first appointment), and absence and
- * disciplinary case (between first appointment and today).
+ * Validates the dates in an official's form. Retirement cannot be before birth. Probation, an absence and a
+ * disciplinary case cannot start before the first appointment. The last two also cannot start in the future.
  */
 function validateDates(values: Circumstances, {birthDate, enteredOn}: BasicDetails, today: Day): Problem[] {
   const problems: Problem[] = []

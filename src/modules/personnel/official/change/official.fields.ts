@@ -1,4 +1,5 @@
-// The form of an official: the same fields for a new one and for a correction, in the order of the file.
+// The form fields for adding an official or correcting an official's details. They appear in the same order as in the
+// personnel file.
 import {z} from 'zod'
 import type {Translate} from '#core'
 import {personTitles} from '#thai'
@@ -11,8 +12,9 @@ import {unusualValueConfirmationFields} from '../unusual.ts'
 import {datedEditTypes} from './step.ts'
 
 /**
- * A section of the official's form. `manner` holds the fields that ask whether new values are a change or a correction.
- * A `folded` section is collapsed unless it has a value, and is shown under the condition of its first field.
+ * A section of the form for editing an official. `manner` holds the fields that ask whether the new values are a real
+ * change or a correction. A `folded` section starts collapsed unless it has a value, and is visible only when its first
+ * field is.
  */
 export type OfficialFormSection = {name: string; fields: Fields; manner?: Fields; folded?: true}
 
@@ -104,8 +106,8 @@ const inMergeGroup = (mergeGroup: string, fields: Fields): Fields =>
   )
 
 /**
- * Groups the fields of a posting, salary or status with their change type and start date, so that concurrent edits
- * merge them as one unit.
+ * Groups the form fields of a posting, salary or status together with the fields for the type and start date of the
+ * change. When two users edit the same official at once, the group is merged as a whole, not field by field.
  */
 const datedFieldGroup = (kind: string, fields: Fields) => ({
   fields: inMergeGroup(kind, fields),
@@ -145,7 +147,10 @@ export const officialCorrectionSections: OfficialFormSection[] = [
 
 const namesOf = (...groups: Fields[]): string[] => groups.flatMap((fields) => Object.keys(fields))
 
-/** The fields of each card of the file. The reason and the confirmations belong to the form of every card. */
+/**
+ * Maps each card (section) of the personnel file page to the fields in its edit form. The fields for the reason and for
+ * confirming unusual values are not listed, because every card's form has them.
+ */
 export const fieldNamesByFileCard = {
   // API clients may send the telephone and email with `?card=person`, so the personal details card accepts these fields
   // too.

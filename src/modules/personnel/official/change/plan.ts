@@ -1,4 +1,5 @@
-// Works out what a form changes in an official's file: the dated rows, today's row, and what the trail records.
+// Calculates the effects of editing an official's personnel file. These are the new posting, salary and status history
+// rows, the official's updated current row, and the values for the audit trail.
 
 import type {Problem} from '#lib'
 import {type Day, isSameNormalisedText, normaliseIdentifierNumber} from '#thai'
@@ -35,7 +36,10 @@ export type OfficialCorrectionPlan = {
    * needs the encryption keys.
    */
   row: OfficialRow
-  /** The posting, salary and status rows to add, each with the official's values from its start date. */
+  /**
+   * The rows to add to the official's posting, salary and status history. `values` holds the official's data as it
+   * applies from that row's start date.
+   */
   steps: {kind: OfficialHistoryKind; step: PlannedOfficialHistoryRow; values: OfficialValues}[]
   before: Record<string, unknown>
   after: Record<string, unknown>
@@ -116,7 +120,10 @@ function resolveRetirementDate(row: OfficialRow, {retiresOn}: ParsedOfficialForm
   return retiresOn === row.retiresOn ? recalculateOfficialColumns(row, next).retiresOn : retiresOn
 }
 
-/** The changed fields with their old and new values, and the day from which they count where that is recorded. */
+/**
+ * Builds the `before` and `after` values for the audit event of an edit to a personnel file. A posting, salary or
+ * status with a new start date also gets that date, for example as `salarySince`.
+ */
 function loggedChanges({row, rows, asked: params, values}: CorrectionInput, steps: OfficialCorrectionPlan['steps']) {
   const {before, after} = diffOfficialFields(row, buildCurrentRow(row, values, []))
   for (const {kind, step} of steps) {

@@ -1,4 +1,5 @@
-// Plans the next dated row of a posting, pay or status, or the correction of the last one.
+// Works out how an edit affects an official's posting, salary or status history. A change adds a row that applies from
+// a given date, while a correction replaces the latest row.
 import {z} from 'zod'
 import type {Message, Problem} from '#lib'
 import {addYears, type Day, endOfTime} from '#thai'
@@ -27,7 +28,10 @@ export const datedChangeSchema = z.object({
   statusSince: since,
 })
 
-/** A dated row to write. `validFrom` is null if the first day is not known; `supersedes` are the rows it replaces. */
+/**
+ * A row to add to an official's history of postings, salaries or statuses. `validFrom` is its start date, or null if
+ * unknown. `supersedes` lists the ids of the rows that it replaces.
+ */
 export type PlannedOfficialHistoryRow = {
   validFrom: Day | null
   pending: 0 | 1
@@ -37,7 +41,9 @@ export type PlannedOfficialHistoryRow = {
 
 type StepContext = {
   kind: OfficialHistoryKind
-  /** The valid rows, latest first, including those that begin in the future. */
+  /**
+   * The official's posting, salary or status history, latest first. It includes future rows, but not superseded ones.
+   */
   rows: readonly OfficialHistoryRow[]
   asked: DatedChangeInput
   isChanged: boolean
@@ -49,8 +55,9 @@ type StepContext = {
 const maxYearsAhead = 1
 
 /**
- * Plans the dated row to write for a posting, salary or status; `step` is null if none is needed. A `problem` refers to
- * the form's field for the edit type or the start date.
+ * Works out which history row to write when an official's posting, salary or status is edited. `step` is null if no row
+ * is needed. Invalid input gives a `problem`, either on the start date or on the choice between a change and a
+ * correction.
  */
 export function planOfficialHistoryRow(
   context: StepContext,
@@ -100,8 +107,8 @@ function planChange(context: StepContext, current: OfficialHistoryRow) {
 }
 
 /**
- * Plans a correction that replaces the current row. Its start date may be corrected too, provided that the rows stay in
- * date order.
+ * Plans a correction to an official's history that replaces the row now in force. The row's start date may be corrected
+ * too, provided that the history stays in date order.
  */
 function planCorrection(context: StepContext, current: OfficialHistoryRow) {
   const {asked: params, rows, today, enteredOn} = context

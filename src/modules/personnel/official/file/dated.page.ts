@@ -174,7 +174,10 @@ function formatDuration(from: Day, to: Day, t: Translate): string {
   return months % 12 === 0 ? t('official.days.years', {years}) : t('official.days.both', {years, months: months % 12})
 }
 
-/** Probation, absence and a disciplinary case, each only if the official has one. */
+/**
+ * Builds the lines on an official's page about probation, absence and a disciplinary case. Each appears only if it
+ * applies to the official.
+ */
 export function describeProbationAndConduct(
   row: OfficialRow,
   may: CanReadField,

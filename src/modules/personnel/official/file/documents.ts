@@ -2,7 +2,10 @@
 // deleted with them.
 import type {FileTable} from '#services/files'
 
-/** The subject of documents in an official's file; their `subjectId` is the official's id. */
+/**
+ * The record type (`subject`) under which the documents of a personnel file are stored. Their `subjectId` is the
+ * official's ID.
+ */
 export const officialDocumentSubject = 'OfficialDocument'
 
 export const documentKinds = ['record', 'order', 'degree', 'training', 'identity', 'contract', 'other'] as const

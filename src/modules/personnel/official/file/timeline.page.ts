@@ -29,9 +29,12 @@ type TimelineSources = {
   may(field: string): boolean
   moment: AsOfAndKnownDates | null
   today: Day
-  /** The citation of the order that created each dated row, keyed by row id. */
+  /** Maps the ID of each posting, salary or status row to the citation of the personnel order that created it. */
   restsOn: ReadonlyMap<string, string>
-  /** Events without a dated row, such as certificates and some orders. */
+  /**
+   * Extra timeline events that do not come from the posting, salary or status history, such as certificates and some
+   * orders.
+   */
   more: readonly TimelineEntry[]
 }
 
@@ -111,7 +114,10 @@ const withPendingLabel = (
   [supersededAt === null && pending === 1 ? t('official.dated.forthcoming') : null, note].filter(Boolean).join(' · ') ||
   null
 
-/** Events from the entries of the file. For a past moment, later corrections are left out. */
+/**
+ * Converts the entries of a personnel file into timeline events. When the file is viewed as of a past time, corrections
+ * made after that time are left out.
+ */
 function listEntryEvents({entries, moment, restsOn}: TimelineSources, locale: Locale): TimelineEntry[] {
   const {t} = locale
   return entryKinds.flatMap((kind) =>

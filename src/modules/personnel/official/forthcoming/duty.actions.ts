@@ -41,7 +41,8 @@ export async function endRolesOnOfficialEvents(tx: Tx, officials: readonly Recor
   const changed = officials.filter(({type}) => roleAffectingEventPattern.test(type))
   if (changed.length === 0) return
   const officialIds = [...new Set(changed.map(({subjectId}) => subjectId))]
-  // Invalidate cached permissions even if no role ends: appraisers and task owners have permissions without a role.
+  // Clear these officials' cached permissions even if none of their roles ends. Some permissions come from being an
+  // appraiser or owning a task, not from a role.
   for (const {accountId} of await selectAccountHolders(tx.db, officialIds)) await invalidateAbility(tx.db, accountId)
   await endRolesAfterDeparture(tx, officialIds)
 }
@@ -75,9 +76,9 @@ export async function endRolesAfterDeparture(tx: Tx, officialIds: readonly strin
 }
 
 /**
- * Returns a predicate for the user roles that are not revoked although the official is away: roles that start on or
- * after the official's expected arrival. A future role granted during the absence is also kept until its start date, so
- * that HR has time to record the order for the arrival.
+ * An official's user roles are normally revoked when they go away. This returns a test for the roles to keep, namely
+ * those that start on or after the official's expected arrival. A future role granted during the absence is also kept
+ * until it starts, so that HR has time to record the arrival order.
  */
 function buildUpcomingRoleTest(
   begun: ServiceTimeline,

@@ -1,4 +1,5 @@
-// Changes recorded for a future day: they take effect when the day has come, or are withdrawn before.
+// Handles changes to a personnel file that are dated in the future. Such a change is applied when its date arrives, and
+// can be withdrawn until then.
 
 import {type Tx, transact} from '#core'
 import {conflict, notFound, orNotFound} from '#lib'
@@ -51,7 +52,7 @@ export function buildCurrentOfficialRow(
   return {...next, ...recalculateOfficialColumns(row, next), changedAt: now}
 }
 
-/** What a dated row holds besides the fields of the form. */
+/** The columns of the posting, salary and status history tables that have no field of their own in the form. */
 const moreColumns = {posting: ['positionId'], salary: [], status: ['isElsewhere']}
 const columnsOfKind = (kind: OfficialHistoryKind): string[] => [...fieldsByDatedKind[kind], ...moreColumns[kind]]
 

@@ -36,8 +36,8 @@ const selectRevokedGrants = (db: Reader, {since, day}: Since) =>
 export const listRevokedRoleGrants = cachedQuery(selectRevokedGrants)
 
 /**
- * Selects the revoked role grants, not granted again, whose holder's posting or status was corrected after the
- * revocation.
+ * Lists roles that may have been revoked by mistake, because the holder's posting or status was corrected after the
+ * revocation. Roles that have since been granted again are excluded.
  */
 export const listRolesRevokedBeforeCorrection = cachedQuery((db: Reader, since: Since) =>
   selectRevokedGrants(db, since).where(({or, exists, selectFrom}) =>

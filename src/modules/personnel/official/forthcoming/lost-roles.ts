@@ -37,8 +37,8 @@ const revocationOf = async (db: Reader, id: string) =>
 type Ended = Pick<Revoked, 'officialId' | 'fromDay' | 'endedOn'>
 
 /**
- * Lists the dates on which the current personnel file would end a role or mandate. A null entry is a departure without
- * a date.
+ * Lists the dates on which an official moved, went off duty or retired, according to the current personnel file. Each
+ * of these would end a role or mandate. Null stands for a departure whose date is unknown.
  */
 async function endingDays(db: Reader, {officialId, fromDay, endedOn}: Ended, today: Day) {
   const timeline = await loadServiceTimeline(db, officialId, 'begun')
@@ -67,7 +67,8 @@ const wasEndSetByHand = async (db: Reader, id: string) =>
 
 async function followCorrectedDay(tx: Tx, grant: Revoked): Promise<void> {
   const [on] = (await endingDays(tx.db, grant, tx.today)).filter((day) => day && day > grant.fromDay).sort()
-  // A date after the revocation belongs to a later move, so it is ignored.
+  // Correct the role's end date only if the new date is no later than the day on which the role was revoked. A later
+  // date comes from a later move of the official, which did not cause this revocation.
   if (on && on <= bangkokDay(grant.revokedAt ?? '')) await correctGrantEndDate(tx, grant, on)
 }
 
@@ -85,7 +86,8 @@ export async function restoreRoles(tx: Tx, events: readonly RecordedEvent[]): Pr
   const corrected = once(async () => pluckIds(await listRolesRevokedBeforeCorrection(tx.db, ever)))
   for (const grant of await listRevokedRoleGrants(tx.db, ever)) {
     const revocation = changed.has(grant.officialId) ? await revocationOf(tx.db, grant.id) : undefined
-    // Never restore a role that an administrator revoked, or that was ended through another personnel file.
+    // Restore a role only if it was revoked automatically by a change to this official's personnel file. Skip it if an
+    // administrator revoked it, or if a different personnel file caused the revocation.
     if (revocation?.payload?.after?.officialId !== grant.officialId) continue
     if (await wasEndSetByHand(tx.db, grant.id)) continue
     if (await isRevocationUnfounded(tx.db, grant, tx.today)) await restoreRevokedGrant(tx, grant, revocation.id)
@@ -109,7 +111,8 @@ async function lostRoles({db, clock}: Deps, ability: Ability, officialId?: strin
   if (!canGrantRoles(ability) && !canSome(ability, 'correct', 'Official')) return []
   const since = addMs(clock.now(), -shownDays * dayMs)
   const lost: Revoked[] = []
-  // Query by date instead of timestamp, so that the result can be cached.
+  // Pass only the date part of `since`, so that the query stays the same all day and can be cached. The loop then
+  // filters by the exact time.
   for (const grant of await listRolesRevokedBeforeCorrection(db, {since: since.slice(0, 10), day: clock.today()})) {
     if ((grant.revokedAt ?? '') < since || (officialId && grant.officialId !== officialId)) continue
     const maySee = canGrantRoles(ability) || (await canCorrectFile(db, ability, grant.officialId))
@@ -119,8 +122,8 @@ async function lostRoles({db, clock}: Deps, ability: Ability, officialId?: strin
 }
 
 /**
- * Lists tasks for roles that ended because of a since-corrected entry. They link an administrator to the account, and
- * HR staff to the personnel file.
+ * Lists a task for each account that lost a role because of a personnel entry that was later corrected. For an
+ * administrator, the task links to the account. For HR staff, it links to the personnel file.
  */
 export async function lostRoleTasks(deps: Deps, {ability}: Caller): Promise<Task[]> {
   const byAccount = new Map((await lostRoles(deps, ability)).map((grant) => [grant.accountId, grant]))

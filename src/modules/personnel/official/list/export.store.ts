@@ -1,4 +1,4 @@
-// Loads officials in name order for an export, with what was true of them on a day.
+// Loads officials for an export, sorted by name, with their details as of a given date.
 
 import {type Ability, can, type Reader} from '#core'
 import {pluckIds} from '#lib'

@@ -32,7 +32,10 @@ import {
 
 export const officialExportFormats = ['xlsx', 'csv'] as const
 
-/** `query` holds the filters of the list, as in its address; without it everybody is exported. */
+/**
+ * The options for exporting the list of officials. `query` holds the filters from the list's URL. Without it, the
+ * export is unfiltered.
+ */
 type ListQuery = {asOf: Day; query?: OfficialListParams; lang?: Lang; moment?: AsOfAndKnownDates | null}
 
 /**

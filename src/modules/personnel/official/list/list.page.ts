@@ -17,7 +17,10 @@ import {
   officialListPageSize,
 } from './list.ts'
 
-/** One official in a list. It never has more than the `basic` fields. */
+/**
+ * Builds one official's row in the staff list. It contains only fields of the `basic` group, such as name, position and
+ * unit.
+ */
 const itemOf = (row: OfficialListResult['rows'][number], directory: UnitDirectory, then = '') => ({
   id: row.id,
   href: `${officialsPath}/${row.id}${then}`,
@@ -74,8 +77,8 @@ function makeFrame(filter: OfficialListFilter, directory: UnitDirectory): Filter
 }
 
 /**
- * Builds the link to a roster of the same people with selectable columns. A searched national ID is left out, because
- * the roster can be saved.
+ * Links to the roster page, which shows the same officials with columns that the user chooses. If the search text is a
+ * national ID, it is left out of the link, because a roster's filters can be saved.
  */
 function buildRosterLink(filter: OfficialListFilter): string {
   const {personnelType: kind = null, status = allStatusesFilterValue} = filter.only
@@ -167,7 +170,10 @@ const exportOf = (query: string, count: number | null, t: Translate) =>
       count === null ? t(`personnel.official.export.${form}`) : t(`personnel.official.export.${form}Count`, {count}),
   }))
 
-/** What the list shows, in one sentence: who, how many, where, and in which order. */
+/**
+ * Builds the sentence that summarises the list of officials. It states the staff category, the number of officials, the
+ * unit and the sort order.
+ */
 function describeList(
   {rows, filter, directory, total, earlier, later, asked: params}: OfficialListResult & {asked: PointInTimeQueryParams},
   t: Translate,

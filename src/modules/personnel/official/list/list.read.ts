@@ -85,7 +85,7 @@ async function byNationalId(
   return listOfficials(db, {...params, from: null, back: false, limit: 1})
 }
 
-/** How many of the listed officials an ability may export. */
+/** Counts the officials who match the list's filter and whom the user may export. */
 export async function countExportableOfficials(
   db: Reader,
   ability: Ability,

@@ -10,9 +10,9 @@ import type {OfficialFilterColumn, OfficialListCursor, OfficialListQuery} from '
 export const officialListPageSize = 50
 
 /**
- * The officials that a user may access: everyone in `units` (null means all units) and the user's `own` record.
- * `nowOnly` is true if the user may not see the former names of some of them. `key` is a cache key, unique within the
- * process.
+ * The officials that a user may access: everyone in `units` (null means all units), plus the user's own official ID in
+ * `own`. `nowOnly` restricts the user to current names, because some of these officials' former names are hidden from
+ * them. `key` identifies this scope in the process's caches.
  */
 export type OfficialScope = {units: readonly string[] | null; own: string | null; nowOnly: boolean; key: number}
 
@@ -37,8 +37,8 @@ export function resolveOfficialScope(ability: Ability, action: 'read' | 'export'
 
 function readScope(ability: Ability, action: Action<'Official'>): Omit<OfficialScope, 'key'> {
   const all = ability.rulesFor(action, 'Official')
-  // Ignore the rule that forbids correcting one's own file; callers that list officials to correct must exclude the
-  // user themselves.
+  // Users may not correct their own personnel file, but that rule is ignored here. A caller that lists the officials
+  // whom a user may correct must therefore remove that user from the list.
   const rules = action === 'correct' ? all.filter(({inverted}) => !inverted) : all
   if (rules.some((rule) => !rule.inverted && !rule.conditions)) return {units: null, own: null, nowOnly: false}
   const found = splitRulesIntoBranches(rules) ?? [{field: 'a rule of another form', values: []}]
@@ -172,7 +172,10 @@ export function listUnitAndSubunitIds(directory: UnitDirectory, unit: string): s
   return found
 }
 
-/** The cost of one index seek to a unit, expressed as a number of index entries scanned. */
+/**
+ * A cost estimate for choosing how to query the staff list. Looking up one unit in the index takes about as long as
+ * scanning this many index entries.
+ */
 const seekCost = 16
 
 export type OfficialQueryExtent = {units: readonly string[] | null; isSearched: boolean}

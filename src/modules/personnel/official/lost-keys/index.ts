@@ -1,3 +1,4 @@
-// Recovery when the key file is lost for good: the register stays, and a workbook restores the national ids.
+// Recovers from the permanent loss of the encryption key file. The personnel register is kept, and the unreadable
+// national IDs are restored by importing a workbook.
 
 export {adoptNewKeys} from './lost-keys.actions.ts'

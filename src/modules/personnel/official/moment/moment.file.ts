@@ -20,7 +20,10 @@ const noPost: PostingColumns = {
   unitId: '',
 }
 
-/** The fields that are known for a past moment: those in dated rows, and those that never change. */
+/**
+ * The fields that can be shown when a personnel file is viewed as of a past date. Each either has a dated history, like
+ * the salary, or never changes, like the birth date.
+ */
 export const fieldsKnownForPastDates = new Set<string>([
   'title',
   'firstName',
@@ -33,7 +36,7 @@ export const fieldsKnownForPastDates = new Set<string>([
   'status',
 ])
 
-/** The rows that were known at a moment and had begun by then. */
+/** Filters an official's history to the rows that were on record on `knownOn` and had taken effect by `asOf`. */
 const rowsAsOf = <Row extends OfficialHistoryRow>(rows: readonly Row[], {asOf, knownOn}: AsOfAndKnownDates): Row[] =>
   rows
     .filter((row) => isRowValidAsKnownOn(row, knownOn) && (row.validFrom === null || row.validFrom <= asOf))

@@ -1,4 +1,5 @@
-// The page as of a past day: reads the day, and shows the small form to choose it and the banner above the page.
+// Lets users view personnel pages as of a past date. It parses that date from the URL, and builds the form for choosing
+// it and the banner above the page.
 import type {Translate} from '#core'
 import {type Day, isDay, readThaiDate} from '#thai'
 import type {AsOfAndKnownDates} from '../../entry/entry.ts'
@@ -57,7 +58,8 @@ export function buildAsOfControls(
       open: asOf.problem !== null || knownOn.problem !== null,
     },
     banner: moment === null ? null : {text: bannerOf(moment, t), back},
-    // Invalid dates are also reported outside the form, which is at the end of a long page.
+    // Repeat the errors for invalid dates outside the date form. That form is at the bottom of a long page, where they
+    // would be missed.
     unread: [asOf, knownOn].filter(({problem}) => problem !== null).map(({typed}) => t('entry.moment.unread', {typed})),
   }
 }

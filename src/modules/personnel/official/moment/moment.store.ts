@@ -1,4 +1,4 @@
-// Reads what was true of officials and their posts on a day from their dated rows.
+// Reads the posting, salary and status history of officials to find what applied on a given date.
 
 import {inBatches, type Reader, readInBatches, yieldToEventLoop} from '#core'
 import {pluckIds} from '#lib'
@@ -56,7 +56,7 @@ export async function listUnitStaffOnDate(db: Reader, unitIds: readonly string[]
     .select('officialId')
     .where('unitId', 'in', unitIds)
     .where('supersededAt', 'is', null)
-    // with 'or' in place of the union, MariaDB reads the whole register
+    // Use UNION instead of OR, because OR makes MariaDB scan all officials.
     .union(db.selectFrom('official').select('id as officialId').where('unitId', 'in', unitIds))
   const rows = await db
     .selectFrom(everPosted.as('posted'))

@@ -36,7 +36,8 @@ export const findFormToFixOfficialBreach: RuleSubject['mend'] = async (id, fact,
       ? `${probationEvaluationPath(id)}?stage=${occurrence}`
       : `${officialPath(id)}/correction#f-${fact}`
   if (actor.officialId !== null || !canSome(ability, 'correct', 'Official')) return href
-  // An account that is not linked to an official may not correct a personnel file with the same name as the account.
+  // This user's account is not linked to an official, so check the permission on the actual personnel file. Such a user
+  // may not correct the file of someone with the same name as their account.
   const row = await findVisibleOfficial(deps.db, ability, id)
   return {href, isAllowed: row !== undefined && can(ability, 'correct', 'Official', row)}
 }

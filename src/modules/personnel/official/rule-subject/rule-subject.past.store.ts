@@ -5,9 +5,9 @@ import type {OfficialRow} from '../official-row.ts'
 import {pickProbationAndAbsence, probationAndAbsenceFields} from './rule-subject.ts'
 
 /**
- * Archives an official's probation and absence values before a change, with the date until which they applied. A second
- * change on the same day archives nothing, because a mistake corrected that day was never true. If an order makes the
- * change, `id` is its entry's id.
+ * Saves an official's old probation and absence values to their history, with the date until which they applied. A
+ * second change on the same day saves nothing, because the values that it replaces are treated as a mistake. If a
+ * personnel order makes the change, pass the ID of that order's entry as `id`.
  */
 export async function archiveProbationAndAbsence(
   db: Writer,

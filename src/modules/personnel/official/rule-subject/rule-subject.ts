@@ -37,7 +37,8 @@ const retirementDayTerm: RuleFunctionDefinition = {
 }
 
 /**
- * A rule term that adds one to a parameter, giving the number of evaluations required after one extension of probation.
+ * A function for rule conditions that returns a parameter plus one. It is used because extending probation once
+ * requires one more evaluation.
  */
 const oneMore: RuleFunctionDefinition = {
   gives: 'int',
@@ -131,8 +132,8 @@ export const officialSubjectDefinition: Subject = {
 }
 
 /**
- * The probation and absence fields of an official. They have no dated rows, so their past values come from the archive
- * written at each change.
+ * The probation and absence columns of an official. Unlike postings and salaries, they are overwritten when they
+ * change. Their past values come from a copy that is archived at each change.
  */
 export const probationAndAbsenceFields = [
   'onProbationSince',
@@ -167,8 +168,9 @@ export const pickProbationAndAbsence = (row: ProbationAndAbsence): ProbationAndA
 })
 
 /**
- * Reconstructs the probation and absence values on a date from the archive `past`, which must be in date order. A
- * period recorded late counts from its actual start date, with any details added since.
+ * Reconstructs an official's probation and absence data as of `day`. `past` holds the earlier values and must be in
+ * date order. A probation or absence that was entered late counts from its real start date, and includes any details
+ * added afterwards.
  */
 export function reconstructProbationAndAbsence(
   past: readonly PastProbationAndAbsence[],
@@ -192,14 +194,15 @@ export function reconstructProbationAndAbsence(
 }
 
 /**
- * Infers a past count from a later value. A later zero implies zero; any other value is unknown (null) unless it was
- * already recorded on that date.
+ * Works out a counter's value on a past date, such as the number of probation evaluations. If `asRecorded` is true,
+ * `later` was already recorded on that date and is returned as is. Otherwise a later value of zero means that it was
+ * zero then too, and any other value gives null (unknown).
  */
 const inferPastCount = (later: number, asRecorded: boolean): number | null => (asRecorded || later === 0 ? later : null)
 
 /**
- * Finds the first and last recorded states of the absence or probation that was running on a date. The last state is
- * the most accurate.
+ * Searches an official's history (`states`) for the absence or probation that was in progress on `day`. Returns the
+ * first and last snapshots recorded during it, or null if there was none. The last snapshot is the most accurate.
  */
 function findRunningPeriod(
   states: readonly ProbationAndAbsence[],

@@ -5,8 +5,8 @@ import type {OfficialTable} from '../../tables.ts'
 type IndexedColumns = Pick<OfficialTable, 'shelf' | 'searchText'>
 
 /**
- * The search index of officials. `bucketsFor` finds the buckets that may contain a match for a search term, and
- * `writeBuckets` must run at the end of a transaction.
+ * The search index divides officials into numbered groups (buckets). `bucketsFor` returns the buckets that may contain
+ * a match for a search term. `writeBuckets` saves the queued index updates, and must run at the end of the transaction.
  */
 const {note, write: writeBuckets, find: bucketsFor, findAll: bucketsForAll} = officialSearchIndex
 

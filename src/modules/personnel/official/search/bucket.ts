@@ -9,7 +9,10 @@ import type {SortedBucketNumbers} from '#core'
 const letterBits = 7
 const spreadBits = 8
 
-/** Returns the name prefix part of a bucket number. All names with a lower prefix sort earlier. */
+/**
+ * Extracts the bits of a search bucket number that encode the first three letters of a name's sort key. Names with a
+ * lower result always sort earlier.
+ */
 export const extractNamePrefixFromBucket = (bucket: number): number => bucket >> spreadBits
 
 export function calculateOfficialSearchBucket(sortKey: string): number {
@@ -25,8 +28,9 @@ export function calculateOfficialSearchBucket(sortKey: string): number {
 const batchSizes = [64, 128, 256, 512, 1024]
 
 /**
- * Splits search buckets into batches in name order, keeping buckets with the same name prefix together. Batches start
- * small and grow, and each is padded to an allowed size by repeating its last bucket.
+ * The search index groups officials into buckets by name. This yields the buckets in name order, in batches of growing
+ * size, without splitting those that share a name prefix. Each batch repeats its last bucket to reach a standard
+ * length, so that few distinct SQL statements are needed.
  */
 export function* batchSearchBuckets(
   buckets: SortedBucketNumbers,

@@ -22,7 +22,8 @@ export const loadOfficialCounts = cached(async (db: Reader): Promise<OfficialCou
   const rows = await part(0)
     .unionAll(part(1).where('isElsewhere', '=', 1))
     .execute()
-  // The index counts officials serving elsewhere as having left, so subtract them from that count.
+  // Officials who serve elsewhere are stored with the status 'left service'. Subtract them from that count, and count
+  // them under their own status instead.
   const cells = rows.flatMap(({movers, ...cell}): OfficialCountCell[] =>
     Number(movers) === 1
       ? [
@@ -57,8 +58,8 @@ export const findOfficialHeadcountGroup = cached(async (db, id: string): Promise
 const cachedSum = createObjectCache<OfficialCounts, number>(10_000)
 
 /**
- * Sums the officials who match `only` in these units (null means all units). `key` is the cache key for these
- * arguments.
+ * Counts the officials in `units` (null for all units) who match the filters in `only`, by adding up precomputed
+ * counts. The result is cached under `key`, which must identify both the units and the filters.
  */
 export const sumOfficialCounts = (
   counts: OfficialCounts,

@@ -39,8 +39,8 @@ export type OfficialListQuery = {
   /** The units whose people are shown; null for all units. */
   units: readonly string[] | null
   /**
-   * The user's own record, which is added if `units` does not already cover it. With `within`, it is added only if it
-   * belongs to one of those units.
+   * Adds the user's own personnel file to the results, even if it is outside `units`. If `within` is not null, the file
+   * is added only if it belongs to one of the units in `within`.
    */
   own: {id: string; within: readonly string[] | null} | null
   only: Partial<Record<OfficialFilterColumn, string>>
@@ -48,7 +48,10 @@ export type OfficialListQuery = {
   text: string
   /** Whether the search leaves out former names. */
   nowOnly?: boolean
-  /** The search buckets that may contain `text` (see `bucket.ts`), or null to scan all officials. */
+  /**
+   * Limits the search to those groups of officials (buckets, see `bucket.ts`) in which `text` may occur. Null scans all
+   * officials.
+   */
   shelves?: SortedBucketNumbers | null
   /** The pagination cursor to continue from, in either direction, or null for the first page. */
   from: OfficialListCursor | null
@@ -59,8 +62,9 @@ export type OfficialListQuery = {
 }
 
 /**
- * The SQL fragments that define a list's rows: either an official's current row, or that row joined to the rows of a
- * past date. Each `?` is bound to the corresponding item of `values`.
+ * The SQL fragments from which a query for a list of officials is built. A current list reads only each official's own
+ * row. A list for a past date also joins the history rows of that date. Each `?` in a fragment is bound to the matching
+ * item of its `values`.
  */
 type View<R> = {
   name: string
@@ -68,8 +72,8 @@ type View<R> = {
   kinds: Record<OfficialFilterColumn, string>
   joins: SqlFragment
   /**
-   * An additional SQL condition. Set `leads` if the condition narrows the joined rows so much that the database should
-   * start from it; the query then forces no index.
+   * An extra WHERE condition. Set `leads` if it matches so few rows that the database should evaluate it first. The
+   * query then omits its usual index hint.
    */
   where: SqlFragment & {leads: boolean}
 }
@@ -83,7 +87,10 @@ const emptyFragment = {text: '', values: []}
 const statusSql = (table: string, isElsewhere: string) =>
   `(case when ${table}.status = '${leftServiceStatus}' and ${isElsewhere} = 1 then '${servingElsewhereStatus}' else ${table}.status end)`
 
-/** The space that `fullName` writes after an English title. */
+/**
+ * An SQL expression for the separator between title and first name: a space after an English title, and otherwise
+ * nothing. This matches `fullName`.
+ */
 const spaceAfterTitle = `case when official.title in ('${englishTitles.join("', '")}') then ' ' else '' end`
 
 /** The SQL expressions for the list's columns, read from an official's current row. */
@@ -95,7 +102,8 @@ export const officialListColumns = {
   positionTitle: 'official.position_title',
   positionType: 'official.position_type',
   positionLevel: 'official.position_level',
-  // The list indexes do not contain `is_elsewhere`, so a subquery reads it, and only for officials who have left.
+  // The status of an official who has left depends on `is_elsewhere`, which is not in the staff list's indexes. A
+  // subquery fetches that column from the full row, for those officials only.
   status: statusSql('official', '(select whole.is_elsewhere from official whole where whole.id = official.id)'),
   unitId: 'official.unit_id',
   sortKey: 'official.sort_key',
@@ -139,8 +147,9 @@ function runListQuery<R extends OfficialListCursor>(
   const isInService = question.only.status === inServiceFilter
   const only = filterColumns.filter((kind) => question.only[kind] !== undefined && !(kind === 'status' && isInService))
   const walks = planIndexScans(question)
-  // MariaDB materialises a whole union, and search buckets are unordered. In those cases, select only the keys first,
-  // then read full rows for the page.
+  // In two cases the database must collect the matches before it can sort them: a union on MariaDB, and a text search,
+  // whose buckets are not in name order. To keep that cheap, select only the keys first, and then load full rows for
+  // just one page.
   const isGathered = Boolean(buckets) || (walks.length > 1 && isDatabaseServer(db))
   const joinsEarly = !isGathered || view.where.leads || only.length > 0 || isInService
   const shape = `${view.name}|${view.where.text}|${isDatabaseServer(db)}|${wide}|${units?.length}|${own ? (own.within?.length ?? 'any') : ''}|${only}|${isInService}|${text !== '' && (question.nowOnly ? 'now' : 'ever')}|${buckets?.length}|${from !== null}|${back}|${limit}`
@@ -199,7 +208,8 @@ function ownRecordScan({id, within}: NonNullable<OfficialListQuery['own']>, unit
 const placeholders = ({length}: {length: number}): string => Array(length).fill('?').join(', ')
 
 /**
- * An SQL condition that limits a match to the current name, which comes before the space that introduces former names.
+ * In `search_text`, an official's former names come after the first space. This SQL fragment requires a match to start
+ * before that space, so that former names are not searched.
  */
 const beforeFormer = "between 1 and instr(concat(official.search_text, ' '), ' ')"
 
@@ -242,8 +252,9 @@ export type PastOfficialListRow = Omit<OfficialListRow, 'unitId' | 'status'> & {
 }
 
 /**
- * A query for the staff list as of a past date, which joins each official to the posting and status of that date.
- * `units` and `own` are the user's current scope. `within` filters by the unit on that date; null means any unit.
+ * The options for listing staff with the posting and status that they had on a past date. `units` and `own` say which
+ * officials the user may see today. `within` keeps only those who were in these units on the past date; null means any
+ * unit.
  */
 export type PastOfficialListQuery = OfficialListQuery & {within: readonly string[] | null}
 

@@ -64,7 +64,8 @@ export function adjustStartForServiceBreaks(since: Day, breaks: readonly Service
   for (const {from, backOn} of filterServiceBreaksSince(since, breaks)) {
     if (backOn === null) break
     const leftOn = from === null || from < start ? start : from
-    // whole months first, so that leap days do not move an anniversary
+    // Move the start of service later by the length of the break. Add whole months first and then the remaining days,
+    // so that leap days do not shift the anniversary.
     const months = monthsBetween(leftOn, backOn)
     start = addDays(addMonths(start, months), daysBetween(addMonths(leftOn, months), backOn))
   }

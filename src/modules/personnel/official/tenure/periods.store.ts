@@ -18,14 +18,15 @@ export type ServicePeriod = {
 
 type StaffFilter = {personnelType: string | null; unitIds: readonly string[]; directing: boolean}
 
-/** The holders of posts of these types direct their unit. */
+/** The position types whose holders lead a unit: executive (บริหาร) and managerial (อำนวยการ). */
 const directingTypes = ['บริหาร', 'อำนวยการ']
 const workingStatuses = [atWorkStatus, 'ช่วยราชการ']
 
 /**
- * Loads the service periods of all officials of a staff category who work in these units or have moved out of the
- * province from them. With `directing`, selects instead everyone who ever held a managerial or executive position
- * there. Days out of service or elsewhere are omitted. Always runs two queries.
+ * Loads the periods that officials worked between `from` and `to`, omitting days out of service or serving elsewhere.
+ * Covers one staff category's officials who work in the given units, or left them for another province. With
+ * `directing`, covers instead everyone who ever held a managerial or executive position in those units. Always runs two
+ * queries.
  */
 export async function loadServicePeriods(
   db: Reader,

@@ -25,8 +25,8 @@ export async function validateActingOrderLines(
   const accounts = await accountsOf(db, acting)
   const unitIds = acting.flatMap(({toUnitId}) => toUnitId ?? [])
   const others = (await listMandatesInPeriod(db, unitIds, order.effectiveOn, '9999-12-31')).filter(
-    // Ignore this order's own mandates, which may already exist, and those of the order it corrects, which last until
-    // it takes effect.
+    // When looking for overlapping mandates, ignore any that this order has already created. Also ignore those of the
+    // order that it corrects, because they end when this order takes effect.
     ({orderId}) => orderId === null || (orderId !== order.id && orderId !== order.correctsOrderId),
   )
   for (const line of acting) found.set(line.id, problemsOfLine(line))
@@ -53,7 +53,10 @@ export async function validateActingOrderLines(
   }
 }
 
-/** The open account of each official who acts. */
+/**
+ * Finds the active user accounts of the officials whom these order entries appoint to act for someone else. Returns a
+ * map from official ID to account ID.
+ */
 async function accountsOf(db: Reader, lines: readonly OrderLineTable[]): Promise<Map<string, string>> {
   const ids = lines.map(({officialId}) => officialId)
   const rows = await db
@@ -101,7 +104,8 @@ export async function createMandatesForOrderLines(
     const power = parseGrantedAuthority(line)
     const row = people.get(line.officialId)
     const accountId = accounts.get(line.officialId)
-    // Alert the oversight officers: documents can now be recorded as signed by this official, even without an account.
+    // This order gives the official signing authority, but was not approved in Mukda. Alert the oversight officers,
+    // because users can now record documents as signed by this official, even if the official has no account.
     if (power && power.office !== 'unit-head' && deciders === null)
       await alertOverseers(tx, line.officialId, 'official.alert.acts', [power.office], {orderId: order.id})
     if (!kind || !power || !row || !accountId || line.toUnitId === null) continue

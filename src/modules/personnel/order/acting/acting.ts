@@ -20,8 +20,9 @@ export const toMandateKind = (action: string): MandateKind | null =>
   (actingKinds as Record<string, MandateKind>)[action] ?? null
 
 /**
- * The authority that an entry of an acting or delegation order grants. An empty `matters` or `agencies` list means all
- * those of the office.
+ * The signing authority that one line of an acting or delegation order grants. `office` is the position for which the
+ * holder signs. `matters` (document types) and `agencies` limit the authority; an empty list means everything that the
+ * position covers.
  */
 export type GrantedAuthority = {
   office: Office

@@ -61,8 +61,9 @@ const newMarker =
   '(?:ใหม่|(?:ที่|หลัง)(?:ได้รับ|ให้|รับ|ไป)?(?:การ)?(?:ย้าย|โอน|เลื่อน|(?:บรรจุและ)?แต่งตั้ง|บรรจุ|ช่วยราชการ)(?:ไป|ใหม่)?)'
 
 /**
- * Builds the heading patterns for a column of new values. Annexes show old and new values side by side, so the heading
- * or its group must say 'new'; the user is asked about a heading that does not.
+ * Builds the patterns that recognise the heading of a column such as 'new position' in an order's annex workbook.
+ * Annexes show old and new values side by side, so the heading, or the heading above it, must say 'new'. For a plain
+ * heading such as 'position', the import asks the user.
  */
 const newValueHeadings = (what: string, ...others: string[]) => ({
   also: [new RegExp(`^(?:${what})${newMarker}$|^(?:${place}|${post}|${office})?${newMarker}(?:${what})$`), ...others],

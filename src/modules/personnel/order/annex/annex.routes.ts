@@ -220,7 +220,8 @@ export function annexRoutes(router: Routes, deps: Deps): void {
     fields: {file: listUploadField},
     view: 'personnel/order/annexes',
     async model(order, shown, ctx) {
-      // Throw even after a rejected POST, because this page cannot show the reason and has no typed input to preserve.
+      // Throw if the order is no longer a draft, even when redisplaying the form after a rejected upload. This page
+      // cannot show that error itself, and it has no typed input that would be lost.
       requireDraftOrder(order)
       const t = translatorFor(ctx)
       const files = await listFileViews(deps, annexSubject, order.id, t)

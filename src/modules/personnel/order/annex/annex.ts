@@ -43,8 +43,9 @@ const postingColumns: AnnexField[] = [
 ]
 
 /**
- * The columns for each action, and which of them are required. Acting orders have none: their lines are added one by
- * one.
+ * The columns of an order's annex workbook for each personnel action. `says` lists the columns, and `needs` lists those
+ * that must be filled in. Orders that appoint an acting official have no workbook, because their entries are added one
+ * by one.
  */
 const columnsByAction: Partial<Record<OrderAction, {says: AnnexField[]; needs: AnnexField[]}>> = {
   instate: {says: postingColumns, needs: []},
@@ -63,7 +64,10 @@ const columnsByAction: Partial<Record<OrderAction, {says: AnnexField[]; needs: A
   renew: {says: ['untilOn', 'contractNumber'], needs: ['untilOn']},
 }
 
-/** The columns of an annex; null when this kind of order takes no list. */
+/**
+ * Returns the spreadsheet columns for importing an order's annex (its list of officials). Returns null if orders with
+ * this action have no annex.
+ */
 export function getAnnexColumnsForAction(action: OrderAction): ListImportColumns<AnnexField> | null {
   const fields = columnsByAction[action]
   if (!fields) return null

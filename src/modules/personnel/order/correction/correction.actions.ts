@@ -117,8 +117,8 @@ async function validateAsOfEffectiveDate({db}: Tx, order: OrderTable, lines: Lin
 }
 
 /**
- * Replaces the mandates of corrected entries. Signatures made so far stay valid, and a second person must confirm each
- * corrected mandate.
+ * Ends the mandates granted by an order's wrong lines, and creates new ones from the corrected lines. Signatures made
+ * under the old mandates stay valid. A second person must confirm each new mandate.
  */
 async function replaceMandates(tx: Tx, {order, wrong, right}: LineCorrection): Promise<void> {
   if (![...wrong, ...right].some(({action}) => grantsMandate(action))) return
@@ -196,8 +196,9 @@ export async function correctOrderHeading(tx: Tx, deps: Deps, id: string, input:
 }
 
 /**
- * Checks that the effective date of a correcting or cancelling order may change. The original order and its mandates
- * cannot be restored once they are undone.
+ * Checks that the effective date of an order that corrects or cancels another may be changed. The change is refused if
+ * it would require restoring the original order, or the signing authority that it granted. Neither can be restored once
+ * undone.
  */
 async function assertMovable({db, actor}: Tx, order: OrderTable, next: OrderTable): Promise<void> {
   if (!undoesAnotherOrder(order.kind) || order.effectiveOn === next.effectiveOn) return
@@ -278,7 +279,8 @@ async function buildCorrectedLine(
   const [row] = await buildOrderLineRows(tx.db, order, lastOrderLineNumber(lines), [input], officials)
   if (row) await assertPlausibleOrderLine(tx.db, order, row, input)
   if (!row || !line) return row && {...row, appliedAt: order.appliedAt}
-  // Also keep `administration` and `lowerLevel`, which are edited on the separate form for facts required by law.
+  // Carry over the columns that this correction form does not edit. They include `administration` and `lowerLevel`,
+  // which are set on a separate form for legally required details.
   const {id, backId, action, place, heldBefore, appliedAt, administration, lowerLevel} = line
   return {...row, id, backId, action, place, heldBefore, appliedAt, administration, lowerLevel}
 }

@@ -4,8 +4,8 @@ import {officialHistoryTables} from '../../official/official-file.store.ts'
 import type {OrderLineTable} from '../tables.ts'
 
 /**
- * Frees the IDs of personnel order lines so that the lines can be applied again after a correction. A line writes
- * personnel file rows under its own ID, so the superseded rows from the first application are given new IDs.
+ * Prepares a corrected order's lines to be applied a second time. Applying a line creates personnel history rows that
+ * reuse the line's ID. The superseded rows from the first time still hold those IDs, so they are given new ones.
  */
 export async function reassignSupersededRowIds(db: Writer, lines: readonly OrderLineTable[]): Promise<void> {
   await inBatches(

@@ -1,4 +1,5 @@
-// A mistake made in copying a paper is corrected in place. If the paper itself is wrong, another order corrects it.
+// Handles typing mistakes made when a paper order was entered into Mukda, which are fixed by editing the stored order.
+// A mistake in the paper order itself needs a new, correcting order instead.
 import {orderPath} from '../order.ts'
 import type {OrderTable} from '../tables.ts'
 

@@ -29,7 +29,7 @@ type SignedDisciplinaryOrder = DisciplinaryOrderInput & {
   provinceId: string
   subject: string
   cites: string
-  /** The lines under the signature, the name in brackets first. */
+  /** The lines printed under the signature. The first is the signer's name in brackets. */
   signature: readonly string[]
   /** The order's number on paper, which the caller has already entered in the number register. */
   paperNumber?: string | null
@@ -37,7 +37,10 @@ type SignedDisciplinaryOrder = DisciplinaryOrderInput & {
   cancels?: string | null
   /** The penalty entry to add to the personnel file. */
   note?: {penalty: string; penaltyTerms: string | null; penaltyPay: string | null; penaltySection: string}
-  /** The date of the penalty entry, if the penalty counts from an earlier order. */
+  /**
+   * The date for the penalty's entry in the personnel file. Set it if the penalty dates from an earlier order instead
+   * of this one.
+   */
   notedOn?: string
 }
 
@@ -83,8 +86,8 @@ export async function recordDisciplinaryOrder(tx: Tx, deps: Pick<Deps, 'modules'
 }
 
 /**
- * Cancels a disciplinary order and removes its penalty entry. Its dated rows stay, because the official really was out
- * of service or paid less until the cancelling order takes effect.
+ * Cancels a disciplinary order and removes the penalty from the personnel file. The order's rows in the status and
+ * salary history are kept. The official really was out of service or paid less until the cancellation took effect.
  */
 async function cancel(tx: Tx, id: string, row: OfficialRow, reason: string): Promise<void> {
   await orders.change(tx, await orders.locked(tx, id, null), {state: 'cancelled'}, 'cancelled')
@@ -109,8 +112,8 @@ export async function revertDisciplinaryOrder(tx: Tx, id: string): Promise<void>
   const reason = 'ถอนหรือเพิกถอนคำสั่ง'
   for (const {row, next} of await revertOrderLines(tx, lines, reason)) {
     const {before, after} = diffOfficialFields(row, next)
-    // Log the reversal only if the order changed dated rows, because the file's history has more readers than the
-    // penalty entry.
+    // Log the reversal in the personnel file's history only if the order changed the official's posting, salary or
+    // status. That history is also read by people who may not see the penalty.
     if (lines.some((line) => listHistoriesChangedByOrderLine(line).length > 0))
       tx.record({...buildOfficialEvent('order-undone', next), before, after: {...after, orderId: id}})
     await cancel(tx, id, row, reason)

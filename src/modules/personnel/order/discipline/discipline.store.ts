@@ -1,4 +1,4 @@
-// Works out what an order of discipline does to a file, and what prevents it.
+// Works out how a disciplinary order changes an official's personnel file, and which problems prevent the change.
 import type {Reader, Writer} from '#core'
 import {newId} from '#lib'
 import {toIdentifierComparisonKey} from '#thai'
@@ -98,8 +98,8 @@ export const planDisciplinaryOrderEffects = async (
 ): Promise<DisciplinePlan> => (await prepareDisciplinaryOrder(db, input)).plan
 
 /**
- * Validates a disciplinary order against the personnel file. Unlike other orders, it may start on the same date as the
- * previous row, such as a dismissal on the first day of a suspension.
+ * Validates a disciplinary order against the official's personnel file. Unlike other orders, it may take effect on the
+ * same date as the previous change in that file. For example, a dismissal may start on the first day of a suspension.
  */
 async function validatePlan(
   db: Reader,
@@ -116,7 +116,8 @@ async function validatePlan(
     add('file', 'notAtWork', {status: now.hasLeft && !row.isElsewhere ? leftServiceStatus : resolveOfficialStatus(row)})
   const kinds = listHistoriesChangedByOrderLine(line)
   if (kinds.length > 0 && effectiveOn < row.enteredOn) add('day', 'beforeEntry', {day: row.enteredOn})
-  // A change of pay alone may be backdated, because later salary rounds are then amended.
+  // An order that changes the official's status must not take effect before their latest recorded change. An order that
+  // changes only pay skips this check, because any later salary increases are amended to match.
   const latest =
     (await loadLatestStartDates(db, [row.id], statusAfterOrderAction[action] ? kinds : [])).get(row.id) ?? {}
   for (const kind of kinds) if ((latest[kind] ?? '') > effectiveOn) add('day', `later.${kind}`, {day: latest[kind]})

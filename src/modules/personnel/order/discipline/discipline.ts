@@ -9,15 +9,15 @@ import type {OrderLineTable} from '../tables.ts'
 /** A salary deduction: `aMonth` satang withheld for a number of months. The salary rate stays unchanged. */
 type SalaryDeduction = {aMonth: number; months: number}
 
-/** What an order of discipline is meant to do. */
+/** The input for applying a disciplinary order to an official's personnel file. */
 export type DisciplinaryOrderInput = {
   kind: DisciplineKind
   officialId: string
   orderedOn: Day
   effectiveOn: Day
   /**
-   * The official's status after the order. `back` reverses only a suspension or the effect of one of the `earlier`
-   * orders.
+   * The official's status after the order. `back` returns the official to work, but only from a suspension or from a
+   * status caused by an order listed in `earlier`.
    */
   becomes: 'suspended' | 'removed' | 'out' | 'back' | null
   /** The ids of the earlier orders in the same disciplinary case. */

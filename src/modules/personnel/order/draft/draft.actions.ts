@@ -21,8 +21,9 @@ export const draftOrder = (tx: Tx, provinceId: string, issuer: string, input: Ne
   createDraft(tx, provinceId, {origin: 'own', issuer, orderedBy: 'governor'}, input)
 
 /**
- * Records an order of a ministry or department from its paper. Its people are added next, then it is put in force.
- * @throws Refusal forbidden; invalid when the number is recorded already or the order is dated in the future
+ * Creates a draft from an order that a ministry or department issued on paper. The user then adds the affected
+ * officials and puts the order in force.
+ * @throws Refusal forbidden; invalid if the order's number is already recorded or its date is in the future
  */
 export async function recordOrder(tx: Tx, deps: Deps, provinceId: string, input: RecordedOrder): Promise<string> {
   if (input.orderedOn > tx.today) throw invalidField('orderedOn', 'order.problem.notYet')
@@ -59,7 +60,10 @@ async function createDraft(tx: Tx, unitId: string, from: OrderSource, input: Hea
   )
 }
 
-/** Converts heading input that needs conversion to the order's stored columns. */
+/**
+ * Converts an order's header fields to their database form. Flags become numbers, and `correctsOrderId` is kept only
+ * for an order that corrects or cancels another.
+ */
 export const toOrderHeadingColumns = (
   kind: OrderKind,
   {secret, delegationCited, correctsOrderId}: Omit<NewOrder, 'kind'>,
@@ -117,8 +121,8 @@ export async function changeOrderHeading(tx: Tx, deps: Deps, id: string, input: 
     ...heading,
     ...toOrderHeadingColumns(order.kind, heading),
     ...(order.salaryRoundId !== null && {correctsOrderId: order.correctsOrderId}),
-    // A user who changes which order this draft corrects or cancels becomes the draft's author. If the chosen order is
-    // about that user, a colleague must then take over the draft.
+    // A draft can correct or cancel an earlier order. A user who points it at a different order becomes the draft's
+    // author. If that order is about the user personally, a colleague must then take over the draft.
     ...(turnsToAnother ? {recordedBy: tx.actor.accountId, recordedByName: tx.actor.name} : {}),
   }
   if (order.origin === 'recorded') await updateRecordedOrderNumber(tx, deps, order, {...order, ...changes})
@@ -127,7 +131,10 @@ export async function changeOrderHeading(tx: Tx, deps: Deps, id: string, input: 
   if (heading.secret) await encryptOrderScans(tx, deps.keys, order)
 }
 
-/** Updates a recorded order's entry in the number register to match its new heading. */
+/**
+ * Updates the register of document numbers after the details of an order entered from paper were edited. It releases
+ * the order's old number and records the one in `next`.
+ */
 export async function updateRecordedOrderNumber(
   tx: Tx,
   deps: Deps,

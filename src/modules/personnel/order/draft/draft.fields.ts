@@ -75,7 +75,7 @@ export function validateOrderNumberYear({number, numberYear}: Partial<Paper>) {
   return numberYear === null && !number?.year ? [buildFieldError('numberYear', 'form.required')] : []
 }
 
-/** The columns of the heading, without the form's other fields. */
+/** Picks from the form's input the values for a personnel order's heading, such as its subject and effective date. */
 export const pickOrderHeadingValues = ({
   subject,
   effectiveOn,
@@ -113,8 +113,8 @@ export const toRecordedOrderColumns = ({
 })
 
 /**
- * The fields for editing an order's heading. The order type is excluded, because the entries depend on it. The paper
- * fields apply only to recorded orders.
+ * The fields for editing an order's heading. The order type cannot be edited, because the order's entries depend on it.
+ * `recordedOrderFields` apply only to orders that were issued on paper and entered into Mukda afterwards.
  */
 export const orderHeadingEditFields = {...recordedOrderFields, ...orderHeadFields}
 

@@ -1,4 +1,5 @@
-// An order that a committee must agree to before it is issued.
+// Lets a draft personnel order be proposed as an agenda item, for orders that need a committee's agreement before they
+// are issued.
 
 import {type Ability, canSome, type Reader, translator, visible} from '#core'
 import {pluckIds} from '#lib'
@@ -11,8 +12,8 @@ import type {OrderTable} from '../tables.ts'
 const t = translator('th')
 
 /**
- * Offers unissued orders as committee agenda items. The text gives only the order's action and number of people; their
- * names go in the list of people concerned.
+ * Lets HR propose a personnel order that is not yet issued as a committee agenda item. The item's text says what the
+ * order does and to how many people. Their names appear only in the item's list of people concerned.
  */
 export const orderAgendaProposalKind: AgendaProposalKind = {
   label: 'order.offered',
@@ -61,7 +62,10 @@ async function peopleInOrder(db: Reader, orderId: string): Promise<{officialId: 
   return [...new Map(rows.map((row) => [row.id, {officialId: row.id, name: fullName(row)}])).values()]
 }
 
-/** Finds a draft of the province's own order that the user may edit. Only such a draft can still cite a resolution. */
+/**
+ * Finds a personnel order to which the user may add a reference to a committee resolution. It must be a draft that the
+ * user may edit, and the province's own order rather than another authority's.
+ */
 export const findDraftOrderForResolution = (
   db: Reader,
   ability: Ability,

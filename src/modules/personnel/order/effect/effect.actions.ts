@@ -161,8 +161,8 @@ async function writeLineEffects(
       })),
     )
   }
-  // Mark newcomers as serving elsewhere before the move. Otherwise a new file would include them in earlier rounds and
-  // staff counts.
+  // For officials who transfer into the province, record the status 'serving elsewhere' for the time before the
+  // transfer. They would otherwise be counted in earlier rounds and headcounts.
   const newcomers = onItsDay.filter(({line, row}) => line.action === 'move-in' && !row.isElsewhere)
   await insertMany(
     tx.db,
@@ -183,7 +183,7 @@ async function writeLineEffects(
   return changes
 }
 
-/** The values that a dated row of this kind holds. */
+/** Picks the official's values to store in one of the history tables: posting, salary or status. */
 const valuesOfKind = (kind: OfficialHistoryKind, row: OfficialRow): object => {
   if (kind === 'posting') return toPostingColumns(row, row.positionId)
   return kind === 'salary' ? {salary: row.salary} : toStoredOfficialStatus(resolveOfficialStatus(row))
@@ -227,7 +227,10 @@ function rowAfter(
   }
 }
 
-/** The event for an official whom an order changed. */
+/**
+ * Builds the audit event for applying a personnel order to an official. It holds the changed fields, the order's ID and
+ * its effective date.
+ */
 export function buildOrderAppliedEvent(order: OrderTable, row: OfficialRow, next: OfficialRow) {
   const {before, after} = diffOfficialFields(row, next)
   const {id: orderId, effectiveOn} = order

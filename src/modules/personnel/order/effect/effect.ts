@@ -49,8 +49,9 @@ export function getOfficialValuesAfterOrderLine(line: OrderLineTable, row: Offic
 }
 
 /**
- * A validator for one sort of order entry, run only if `concerns` matches an entry. `problems` returns messages by
- * entry id, using a fixed number of queries.
+ * Validates one type of entry in a personnel order, such as contract renewals. It runs only if `concerns` returns true
+ * for at least one entry. `problems` returns error messages by entry ID, and its number of queries must not grow with
+ * the number of entries.
  */
 type LineValidator = {
   concerns(line: OrderLineTable): boolean
@@ -83,8 +84,8 @@ export async function validateOrderLines(
   lines: readonly OrderLineTable[],
   officials?: ReadonlyMap<string, OfficialRow>,
 ): Promise<OrderLineProblems[]> {
-  // A salary round validates its own people. Once signed, its orders are applied as they are and amended afterwards if
-  // necessary.
+  // Orders created by a salary round skip most checks here, because the round has already validated the officials in
+  // them. Once signed, such an order is applied unchanged, and any mistake is fixed by a later amendment.
   const isOfRound = order.salaryRoundId !== null
   if (isOfRound && (order.state !== 'draft' || isSalaryAmendment(order))) return []
   const ids = lines.map(({officialId}) => officialId)
@@ -129,10 +130,10 @@ const byLine = (
   })
 
 /**
- * Lists the problems that prevent a personnel order from being issued. For an order that corrects or cancels another,
- * only two things are checked now: whether later changes depend on the original order, and any acting or delegated
- * authority that it grants. Its other lines cannot be checked yet, because they would conflict with the original, which
- * stays in force until the effective date.
+ * Lists the problems that prevent a personnel order from being issued. An order that corrects or cancels another is
+ * only partly checked, because it would conflict with the original, which stays in force until the effective date. For
+ * such an order, this checks whether later changes depend on the original. It also validates any acting or delegated
+ * authority that the order grants.
  */
 export async function validateOrderBeforeIssue(
   db: Reader,
@@ -140,8 +141,8 @@ export async function validateOrderBeforeIssue(
   read?: OrderLineTable[],
 ): Promise<OrderLineProblems[]> {
   const lines = read ?? (await listOrderLines(db, order.id))
-  // Missing transfer details are reported only for a draft, whose entries, including imported ones, can still be
-  // completed.
+  // Report missing transfer details only while the order is a draft. Only then can the user still complete its lines,
+  // including imported ones.
   const open = order.state === 'draft' ? byLine(lines, [await listMissingTransferDetails(db, order, lines)]) : []
   return [...(await obstaclesOf(db, order, lines)), ...open]
 }
@@ -163,7 +164,7 @@ type OfficialState = {row: OfficialRow | undefined; latest: LatestOfficialHistor
 
 const isPay = ({action}: OrderLineTable) => action === 'salary' || action === 'promote'
 
-/** What prevents a line from taking effect, worded so that HR knows what to do. */
+/** Lists the problems that prevent a line of a personnel order from taking effect. Each message tells HR what to do. */
 function validateLine(line: OrderLineTable, {row, latest, on}: OfficialState): Message[] {
   if (!row) return [{key: 'order.problem.unknownOfficial'}]
   const problems: Message[] = []
@@ -173,15 +174,18 @@ function validateLine(line: OrderLineTable, {row, latest, on}: OfficialState): M
   // Pay orders are issued weeks after their effective date, and the pay is also owed to officials who have left since.
   const leftLater = isPay(line) && (latest.status ?? '') > on
   const movesIn = line.action === 'move-in'
-  // A salary increase earned in this province may take effect after the official has moved out.
+  // Whether this order line is valid for an official who no longer serves here. For example, a salary increase earned
+  // in this province may take effect after the official has transferred out.
   const mayBeGone = line.action === 'instate' || leftLater || (row.isElsewhere && (movesIn || line.action === 'salary'))
   if (row.status === leftServiceStatus && !mayBeGone)
     add(row.isElsewhere ? 'movedOut' : movesIn ? 'notMovedOut' : 'leftService')
   if (movesIn && row.status !== leftServiceStatus && latest.status) add('hereAlready')
   if (line.action === 'move-out' && !line.otherOffice) add('officeMissing')
-  // Without a new position number, the official would return to the old position, which someone else may now hold.
+  // An official who transfers back in needs a position number in the order. Otherwise they would keep the old one from
+  // their file, and someone else may now hold that position.
   if (movesIn && row.positionNumber !== null && line.toPositionNumber === null) add('postMissing')
-  // officials who retire get their last increase on the day they leave
+  // A salary increase is allowed on the retirement date itself, because retiring officials get their final increase on
+  // that day.
   const isLastPay = line.action === 'salary' && row.retiresOn === on
   if (row.retiresOn !== null && row.retiresOn <= on && line.action !== 'retire' && !isLastPay)
     add('retired', {day: row.retiresOn})
@@ -193,15 +197,18 @@ function validateLine(line: OrderLineTable, {row, latest, on}: OfficialState): M
   problems.push(...validateOrderLinePositionLevel(line, row))
   for (const kind of listHistoriesChangedByOrderLine(line)) {
     const last = latest[kind] ?? null
-    // For an official who moves in, an existing row with the same date is not a conflict, because HR may have created
-    // the personnel file from this very order.
+    // An order must normally be dated after the latest change in the personnel file. Allow the same date for an
+    // official who transfers in, because HR may have created their file from this very order.
     if (movesIn && !latest.status && last === on) continue
     if (last !== null && last >= on) add(`later.${kind}`, {day: last})
   }
   return problems
 }
 
-/** Checks that the position type and level fit together after an entry, which may set only one of them. */
+/**
+ * Checks that an official's level will be valid for their position type once this order line is applied. If the line
+ * sets only one of the two, the official's current value is used for the other.
+ */
 export function validateOrderLinePositionLevel(line: OrderLineTable, row: OfficialRow): Message[] {
   // Any date can be passed here, because the date does not affect the position type or level.
   const values = pickValuesSetByOrderLine(line, row.enteredOn)

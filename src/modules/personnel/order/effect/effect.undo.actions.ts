@@ -1,5 +1,5 @@
-// Undoes an order: its dated rows are no longer valid, and the files show again what was true before. That is possible
-// while no later change rests on it.
+// Undoes a personnel order. The history rows that it wrote are invalidated, so the personnel files show their previous
+// values again. An order cannot be undone once a later change depends on it.
 
 import {inBatches, type Reader, readInBatches, type Tx} from '#core'
 import {pluckIds, readJson} from '#lib'
@@ -101,7 +101,10 @@ function rowBefore(
   return {...next, ...recalculateOfficialColumns(row, next), changedAt: tx.now, version: row.version + 1}
 }
 
-/** Lists the ids of the extra rows that backdated entries wrote for later dates. */
+/**
+ * A backdated order line can also write extra posting or salary history rows for later dates. Returns the IDs of such
+ * rows for these lines.
+ */
 async function followingRows(
   db: Reader,
   kind: OfficialHistoryKind,
@@ -130,8 +133,8 @@ const isManualLine = (line: OrderLineTable) =>
   orderActions.some((each) => each === line.action) && !parseIncreaseFigures(line)
 
 /**
- * Finds the entries that cannot be undone because a later change follows their dated rows, naming the later order if
- * there is one.
+ * Finds the order lines that cannot be undone because the official's history has changed again since, for example
+ * through a newer posting. If another order made that later change, the result names it.
  */
 export async function findOrderLinesWithLaterChanges(
   db: Reader,
@@ -160,8 +163,8 @@ export async function findOrderLinesWithLaterChanges(
 }
 
 /**
- * Finds each official's latest valid row of a kind, and returns the id of the order entry that caused it, or else the
- * row's own id.
+ * Finds what last changed each official's posting, salary or status history, as selected by `kind`. Maps the official's
+ * ID to the ID of the order line behind the latest valid row. If no order wrote that row, uses the row's own ID.
  */
 async function latestRows(db: Reader, kind: OfficialHistoryKind, ids: string[]): Promise<Map<string, string>> {
   const rows = await readInBatches(ids, (batch) =>

@@ -1,5 +1,5 @@
-// Handles backdated orders. Their rows are inserted before existing later rows, and later rows that merely repeated the
-// old value are updated.
+// Applies backdated personnel orders. Such an order inserts a row into the middle of an official's history. Later rows
+// that only repeated the old value are updated to the new one.
 import {inBatches, insertMany, type Reader, type Tx} from '#core'
 import {newId} from '#lib'
 import {addDays, type Day, endOfTime} from '#thai'
@@ -15,8 +15,9 @@ type Posting = OfficialHistoryRow & PostingColumns
 type Promotion = {eve: Posting; later: Posting[]}
 
 /**
- * Finds backdated promotions within the same position that have later postings, by entry id. Promotions to another
- * position are excluded, because the later orders would then move the official out of a position they no longer held.
+ * Finds the backdated promotions among these order lines, keyed by line id. A promotion is backdated if the official
+ * already has postings from `on` onwards. Only promotions within the same position are returned. After a backdated move
+ * to another position, the later orders would move the official out of a position that they no longer held.
  */
 export async function findBackdatedPromotions(db: Reader, lines: Lines, on: Day): Promise<Map<string, Promotion>> {
   const promotions = lines.filter(({action}) => action === 'promote')
@@ -47,8 +48,9 @@ export const applyPostingToOfficialRow = (row: OfficialRow, posting: Posting | u
 type Change = {line: OrderLineTable; row: OfficialRow; next: OfficialRow}
 
 /**
- * Carries backdated salaries and promotions forward into later dated rows, after the entries' own rows are written.
- * @returns the changes, each with the official's row as of today
+ * When an order backdates a salary or promotion, updates the official's later salary and posting history to match. Call
+ * it after the history rows for the order's own entries have been written.
+ * @returns the changes, each with the official's current row
  */
 export async function propagateBackdatedChanges(
   tx: Tx,

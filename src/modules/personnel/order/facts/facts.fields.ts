@@ -1,5 +1,6 @@
-// Form fields for the facts that the law requires about an order entry, some of which are known only later. Null means
-// unknown; undefined means not submitted, which keeps the stored value.
+// Form fields for the legally required details of an order entry, such as whose authority it rests on. Some details
+// become known only later, so null means unknown. Undefined means that the field was not submitted, and keeps the
+// stored value.
 import type {z} from 'zod'
 import type {Translate} from '#core'
 import {buildTranslatedOptions, field, type Input} from '#web'

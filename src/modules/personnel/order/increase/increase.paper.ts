@@ -1,4 +1,5 @@
-// The annex of a salary increase, with its columns in the order of DPIS.
+// Builds the table of officials that is annexed to a salary increase order. Its columns are in the same order as in
+// DPIS, the central HR system.
 
 import {markWithheld} from '#services/documents'
 import {formatBaht, formatDay, formatMonth} from '#thai'

@@ -1,4 +1,5 @@
-// The single approval memorandum for a folder of salary orders. It gives the totals, and its annexes list the people.
+// Builds one memorandum that requests approval for a whole batch of salary orders. Its body gives the totals, and its
+// annexes list the officials.
 
 import type {Reader} from '#core'
 import {
@@ -137,7 +138,8 @@ export async function buildSalaryOrdersApprovalMemo(db: Reader, folder: readonly
     orders.flatMap((order) => [order.cites, order.resolutionCited]),
     ' และ',
   )
-  // Use the screening note of the most recent draft, which says whether amounts have changed since the screening.
+  // Each draft order has a note on the committee's review (screening) of the salary increases. Use the latest draft's
+  // note, which says whether any amounts changed after that review.
   const body = buildBodyFromStandardWording({
     kind: salaryOrdersMemoWordingKey,
     unitId: first.unitId,

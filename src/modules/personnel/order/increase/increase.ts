@@ -1,4 +1,4 @@
-// Orders that a round of salary increases made. Their lines carry how each amount was worked out.
+// The personnel orders that a salary round creates. Each order line stores how that official's increase was calculated.
 
 import type {Ability, Deps, Reader, Tx} from '#core'
 import {conflict, type Message, readJson, sumCounts} from '#lib'
@@ -25,21 +25,21 @@ export type IncreaseFigures = {
   remark: string
   agency?: string
   /**
-   * Later salaries in the personnel file that this entry corrects, because their orders merely repeated the previous
-   * salary.
+   * Salary records with later dates that this increase also corrects. The orders behind those records did not set a new
+   * salary, but only repeated the amount from before the increase.
    */
   restated?: {validFrom: Day; salary: number}[]
   /**
-   * For an amendment, the monthly arrears that it causes. `arrearsBefore` holds those caused by a late-recorded salary
-   * before its effective date.
+   * The back pay, by month, that results from amending a salary increase. `arrearsBefore` is the back pay for months
+   * before the increase took effect, owed because a salary was recorded late.
    */
   arrears?: MonthAmount[]
   arrearsBefore?: MonthAmount[]
 }
 
 /**
- * The pool and round details frozen with a salary order when it is drafted. Orders of earlier releases, which were not
- * split by department, have none.
+ * A snapshot of the salary round and its budget pool, stored with a salary order when it is drafted. Orders from
+ * earlier releases, which were not split by department, have no snapshot.
  */
 export type IncreaseTerms = {
   poolId: string
@@ -49,7 +49,7 @@ export type IncreaseTerms = {
   pay: string
   budget: number
   used: number
-  /** Where the money beyond the budget comes from. */
+  /** If the increases cost more than `budget`, the source of the extra money. */
   funding: string | null
   screening: string
   /** The salary round's warnings at the time when the order was submitted for approval. */
@@ -68,7 +68,10 @@ export const parseSalaryIncreaseTerms = ({terms}: OrderTable): IncreaseTerms | n
 export type SalaryRoundHooks = {
   /** Lists the ways in which these orders differ from a recalculation with current records. */
   outdated(deps: Deps, db: Reader, orders: readonly OrderTable[]): Promise<Message[]>
-  /** Replaces outdated drafts. `href` is the page to redirect to if nothing can be submitted yet. */
+  /**
+   * Replaces draft salary orders whose figures are out of date. If no order is ready to submit afterwards, `href` is
+   * the page to send the user to.
+   */
   redraft(tx: Tx, deps: Deps, drafts: readonly OrderTable[]): Promise<{orderIds: string[]; href: string | null}>
   /** Returns true if the official's salary increase matches the table of increase percentages for their budget pool. */
   followsTable(db: Reader, roundId: string, officialId: string): Promise<boolean>
@@ -96,7 +99,10 @@ export function loadSalaryRoundHooks({modules}: Pick<Deps, 'modules'>): Promise<
 export const parseIncreaseFigures = ({details}: Pick<OrderLineTable, 'details'>): IncreaseFigures | null =>
   readJson<{increase?: IncreaseFigures}>(details ?? '{}').increase ?? null
 
-/** Whether an entry gives no increase. Such an official is listed only so that the order states the reason. */
+/**
+ * Whether a line of a salary order gives an increase of 0%. The official is listed only so that the order states why
+ * they get none.
+ */
 export const isZeroIncreaseLine = (line: Pick<OrderLineTable, 'details'>): boolean =>
   parseIncreaseFigures(line)?.percent === 0
 

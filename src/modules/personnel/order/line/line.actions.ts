@@ -34,7 +34,7 @@ export async function addOrderLine(tx: Tx, orderId: string, input: OrderLineInpu
   }
 }
 
-/** The kinds of order whose lines need nothing but the official. */
+/** The types of personnel order in which an entry only names the official, with no other details to fill in. */
 const kindsWithoutChanges: readonly OrderKind[] = [
   'probation-passed',
   'probation-failed',
@@ -61,8 +61,8 @@ export async function addFirstOfficialToOrder(tx: Tx, orderId: string, officialI
 }
 
 /**
- * Validates the agencies of an acting order's entry and converts it to an ordinary entry.
- * @throws Refusal `invalid` if it names agencies outside the office
+ * Validates an order line that appoints someone to act in an office, and converts it to the standard line input.
+ * @throws Refusal `invalid` if it names agencies outside that office
  */
 export async function validateActingLineInput(tx: Tx, deps: Deps, input: ActingLine): Promise<OrderLineInput> {
   const reached = await loadUnitAndSubordinateIds(tx, deps, input.toUnitId)

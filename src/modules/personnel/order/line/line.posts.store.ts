@@ -1,4 +1,5 @@
-// Finds the numbered posts that lines of an order name, and checks whether they can be filled on its day.
+// Looks up the position numbers in a personnel order's entries, and checks that those positions can be filled when the
+// order takes effect.
 import {type Reader, readInBatches} from '#core'
 import type {Message} from '#lib'
 import {type Day, toIdentifierComparisonKey} from '#thai'
@@ -12,10 +13,10 @@ import {historiesChangedByOrderAction, vacatesPosition} from '../order.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 
 /**
- * Links each order entry to the numbered position that it names, looking it up afresh because the position may be new.
- * A link needs exactly one position in the department with that number and title; secondments are never linked. With
- * `final`, an entry without a title uses the official's current title. With `isNew`, a move that gives only a number
- * may match the only position with that number in another department.
+ * Sets each order line's `toPositionId` from the position number that the line gives. The lookup is repeated on every
+ * call, because the position may have been created since. Exactly one position in the department must match the number
+ * and title, and secondments are never linked. If `final` is set, a missing title defaults to the official's current
+ * title. If `isNew` is set, a move that gives only a number may also match a unique position in another department.
  */
 export async function linkOrderLinesToPositions(
   db: Reader,
@@ -87,8 +88,8 @@ export async function validateOrderLinePositions(
   named: readonly OrderLineTable[],
   people: ReadonlyMap<string, OfficialRow>,
 ): Promise<Map<string, Message[]>> {
-  // Look up again by number alone, because a different title does not make an occupied or frozen position number
-  // available.
+  // Match the lines to positions a second time, ignoring the position title. Otherwise a line could take an occupied or
+  // frozen position number just by giving it a different title.
   const untitled = (await linkOrderLinesToPositions(db, named, people)).map((line) => ({
     ...line,
     toPositionTitle: null,
@@ -112,8 +113,9 @@ export async function validateOrderLinePositions(
 }
 
 /**
- * Reports, by entry id, positions that are abolished, frozen, or occupied by someone who does not leave by that date
- * through this order, another order or retirement. Runs at most four queries.
+ * Finds the order lines whose target position is abolished, frozen or still occupied on the date `on`. A position
+ * counts as free if its holder leaves by then, through any order or by retiring. Returns error messages by line ID,
+ * using at most four queries.
  */
 async function findUnavailablePositions(
   db: Reader,

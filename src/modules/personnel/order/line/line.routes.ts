@@ -99,7 +99,8 @@ export function registerOrderLineForms(
       adapt: ({fields}) => ({
         ...omitFormFields(allOrderLineFields),
         ...fields,
-        // the official of a line cannot be changed
+        // Remove the field for choosing the official when an existing order line is edited, because the person cannot
+        // be changed.
         ...(!isNew && {officialId: null}),
         ...(!isCorrection && {reason: null}),
       }),

@@ -1,5 +1,5 @@
-// Queries for order entries: the choices for a new entry, the salaries that entries wrote, and the departures that they
-// cause.
+// Queries for the lines of a personnel order, each of which concerns one official. They load the form options for a new
+// line, and the salary changes and departures that lines cause.
 import {type Ability, can, type Deps, type Reader, readInBatches} from '#core'
 import {type Day, fullName} from '#thai'
 import {searchCorrectableOfficials} from '../../official/list/list.read.ts'
@@ -36,7 +36,10 @@ export async function loadOrderLineOptions({db}: Deps, ability: Ability, q: stri
   }
 }
 
-/** Whether an order wrote a dated row. Such a row has, or refers to, an id of the order's entry. */
+/**
+ * Whether a posting, salary or status row was created by a personnel order. Such a row either points to the order's
+ * entry in `lineId`, or uses that entry's `id` or `backId` as its own ID.
+ */
 export const isWrittenByOrder = async (db: Reader, {id, officialId, lineId}: OfficialHistoryRow): Promise<boolean> =>
   Boolean(
     lineId ??
@@ -69,7 +72,10 @@ export const selectSalariesWithSourceOrder = (db: Reader) =>
     .orderBy('pay.validFrom')
     .orderBy('pay.id')
 
-/** Loads the salary rows that start on or after a date, by official, for the entries that set a salary. */
+/**
+ * For the order lines that set a new salary, loads each official's salary history rows that start on or after `day`.
+ * The result is keyed by official ID.
+ */
 export async function loadSalariesFromDate(db: Reader, lines: readonly OrderLineTable[], day: Day) {
   const query = selectSalariesWithSourceOrder(db)
     .where('pay.supersededAt', 'is', null)

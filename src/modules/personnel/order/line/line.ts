@@ -1,4 +1,4 @@
-// A line of an order as a person enters it, and how it is stored.
+// The form input for one official's line in a personnel order, and its conversion to a database row.
 
 import {idPattern} from '#lib'
 import type {Input} from '#web'
@@ -38,7 +38,7 @@ export const blankOrderLine = (officialId: string): NewOrderLine => ({
   consent: null,
 })
 
-/** Yes and no as 1 and 0; null for not known. */
+/** Converts a boolean to 1 or 0 for storage. An unknown value becomes null. */
 export const toStoredYesNo = (input: boolean | null | undefined): number | null =>
   input === null || input === undefined ? null : Number(input)
 

@@ -76,8 +76,8 @@ export const formatOrderLineWarning = ({messages}: OrderLineWarning, t: Translat
 const penaltySubjectPattern = /ลงโทษ|(ตัด|ลด)เงินเดือน/
 
 /**
- * Lists the warnings for an order's entries. These include cases that the form does not ask to confirm, because they
- * are often correct.
+ * Lists warnings about the lines of a personnel order, such as an unusual value or a drop in pay. Some of these
+ * situations are often legitimate, so they appear here although the line's form did not ask the user to confirm them.
  */
 export async function listOrderLineWarnings(db: Reader, order: OrderTable, lines: readonly OrderLineTable[]) {
   const changes = await changesOf(db, order, lines)
@@ -107,8 +107,8 @@ export async function listOrderLineWarnings(db: Reader, order: OrderTable, lines
 }
 
 /**
- * Finds the entries that assign a position number which another official still holds. For registered positions,
- * `validateOrderLinePositions` rejects this instead.
+ * Finds the order entries that give an official a position number which someone else still holds. This covers only
+ * numbers that are not in the position register. For registered ones, `validateOrderLinePositions` reports an error.
  */
 async function findSharedPositionNumbers(
   db: Reader,

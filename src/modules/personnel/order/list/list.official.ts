@@ -53,7 +53,7 @@ export function ordersPanel(orders: readonly PersonnelFileOrder[], t: Translate)
 
 const maxExpandedOrders = 6
 
-/** Shows the latest orders, with the others folded away. */
+/** Builds the view model of an official's orders. The latest few are shown, and the rest go in a collapsed section. */
 const modelOf = <Item>(items: Item[], t: Translate) => {
   const more = items.slice(maxExpandedOrders)
   const folded = more.length === 0 ? null : {label: t('order.panelMore', {count: more.length}), items: more}
@@ -68,8 +68,8 @@ export const mapOrderCitationsByRow = (orders: readonly PersonnelFileOrder[], t:
   byRow(orders, (order) => t('order.restsOn', {order: nameOf(order, t), issuer: order.issuer}))
 
 /**
- * Maps each dated row's id to the number of the applied order that wrote it, or to the order's subject if it has no
- * number.
+ * Maps the ID of each row in an official's posting, salary or status history to the number of the applied order that
+ * created it. For an order without a number, its subject line is used.
  */
 export const orderNumbersByHistoryRow = (orders: readonly PersonnelFileOrder[]) =>
   byRow(

@@ -156,7 +156,7 @@ const columns = [
 /** The list of orders as a workbook, with the same rows in the same order as on the page. */
 async function sheetOf(ctx: Ctx, {db}: Deps): Promise<SpreadsheetExport> {
   const ability = requireOrderReader(ctx)
-  // the province, under which the export is recorded in the trail
+  // The directory's first unit is the province. The export's audit event is recorded under that unit.
   const [unitId = ''] = (await unitDirectory(db)).keys()
   const filter = readOrderFilter(parseQueryParams(ctx))
   const t = translatorFor(ctx)

@@ -9,7 +9,10 @@ import type {OrderTable} from '../tables.ts'
 import {listOrders} from './list.store.ts'
 import type {OrderFilter} from './list.ts'
 
-/** `people` and `isReinstatement` are read only when the list is arranged by a column that needs them. */
+/**
+ * An order in the list of orders. The optional fields are loaded only when the user sorts or groups the list by a
+ * column that needs them.
+ */
 type ListedOrder = OrderTable & {people?: number; isReinstatement?: boolean}
 
 export const orderBatchSize = 500

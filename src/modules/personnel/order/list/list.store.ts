@@ -133,7 +133,10 @@ export async function listOrderNumberYears(db: Reader, ability: Ability): Promis
 
 export type PendingOrdersByOfficial = ReadonlyMap<string, {orderId: string; state: OrderState}>
 
-/** Unfinished orders with one of these actions that the reader may read, by the official they are about. */
+/**
+ * Finds each official's latest personnel order that has one of these actions and has not been applied yet. Only orders
+ * that the user may read count. The result is keyed by official ID.
+ */
 export async function findPendingOrdersByOfficial(
   db: Reader,
   ability: Ability,

@@ -55,10 +55,13 @@ import {loadAffiliationsAfterOrder} from '../transfer/transfer.store.ts'
 import {loadPrintedValuesBeforeOrder} from '../values-before.store.ts'
 import {buildOrderLineItem, canSeeOfficialSalary, type OrderLinesData} from './line.page.ts'
 
-/** The stages of the province's own order, from draft to applied. */
+/**
+ * The stages of a personnel order that the province drafts in Mukda, as opposed to one that was issued elsewhere and
+ * only recorded.
+ */
 const ownOrderStages: OrderState[] = ['draft', 'proposed', 'approved', 'in-force', 'applied']
 
-/** The stages of a recorded order, which was approved and numbered elsewhere. */
+/** The stages of an order that was approved and numbered elsewhere, and is only copied into Mukda. */
 const recordedOrderStages: OrderState[] = ['draft', 'in-force', 'applied']
 
 function orderStages({origin, state, orderedOn, effectiveOn}: OrderTable, lang: Lang, t: Translate) {
@@ -72,7 +75,10 @@ function orderStages({origin, state, orderedOn, effectiveOn}: OrderTable, lang: 
 const maxShownProblems = 20
 
 type OrderPageData = OrderLinesData & {
-  /** The entries requested: those whose official matches `q`, after the sequence number `after`. */
+  /**
+   * The search and paging parameters for the order's list of officials. `q` is the search text, and the page starts
+   * after line number `after`.
+   */
   asked: {q: string; after: number}
   /** The entries of this page, plus one extra entry if another page follows. */
   lines: OrderLineTable[]
@@ -167,7 +173,7 @@ function menuOf({order, aboutReader}: OrderPageData, t: Translate) {
   ]
 }
 
-/** The number of lines, the search by name, and the links to other pages of the list. */
+/** Builds the total count, name search box and paging links for the list of people on a personnel order's page. */
 function linesPage({order, asked: {q, after}, lines, count}: OrderPageData, t: Translate) {
   const path = orderPath(order.id)
   const at = (more: Record<string, string>) => withQuery(path, {q, ...more})

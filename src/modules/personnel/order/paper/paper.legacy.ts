@@ -84,7 +84,8 @@ const formatSalary = (pay: string): string => (pay === '' ? '' : `เงิน�
 
 const sentenceOf = ({name, old, next, nextPay}: Item, kind: string): string => {
   const place = (of: Omit<Item['old'], 'more'>) => joinOrderPhrases(of.post, formatPositionNumber(of.number), of.unit)
-  // A new recruit may already be in the register with the position that the order assigns.
+  // Mention the new position only if it differs from the old one. They can be equal, because a new recruit may already
+  // be registered in the position that the order assigns.
   const goes = place(next) !== '' && place(next) !== place(old)
   return joinOrderPhrases(
     kind,

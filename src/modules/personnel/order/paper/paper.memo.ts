@@ -57,7 +57,10 @@ export function buildOrderMemoBody(
   })
 }
 
-/** The memorandum from before wording could be edited. */
+/**
+ * Builds the memorandum that proposes a personnel order, with the fixed text that Mukda used before users could edit
+ * the wording.
+ */
 export function buildLegacyOrderMemo(order: OrderTable, {kind, table, count, warned, undone}: Facts): DocumentBody {
   const {issuer, subject, cites, resolutionCited} = order
   const from = `มีผลตั้งแต่วันที่ ${formatDay(order.effectiveOn, 'th', 'long')}`

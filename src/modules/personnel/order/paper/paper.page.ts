@@ -53,7 +53,8 @@ const t = translator('th')
 async function loadOrderOfficials(db: Reader, order: OrderTable) {
   const ids = await listOrderOfficialIds(db, order)
   const people = await officialsByIds(db, ids)
-  // A document issued before a merger still refers to the merged file's id.
+  // Duplicate personnel files may have been merged since the order was issued. The issued document still uses the old
+  // file's ID, so map that ID to the same official.
   for (const former of await listFilesMergedInto(db, ids)) {
     const row = people.get(former.officialId ?? '')
     if (row) people.set(former.id, row)
@@ -62,8 +63,8 @@ async function loadOrderOfficials(db: Reader, order: OrderTable) {
 }
 
 /**
- * Returns a test of whether the user may see a withheld pay passage of an order. A passage's key is the official's id,
- * or `salaryTotalsRedactionKey`.
+ * Returns a function that tells whether the user may see a redacted salary figure in an order. Call it with an
+ * official's id for that official's pay, or with `salaryTotalsRedactionKey` for the totals.
  */
 export async function loadOrderPayVisibility(
   db: Reader,
@@ -95,7 +96,8 @@ export const requireOrderAuthor: DocumentAuthorGuard = async (_, db, caller, id)
     record: {subject: 'Order', subjectId: id, unitId: order.unitId},
     href: `${orderPath(id)}/print`,
     stage: order.state === 'draft' ? 'draft' : 'frozen',
-    // Neither the body nor the copy that is signed has national ids.
+    // Check only the permission to see pay. National IDs need no check here, because neither the order's body nor the
+    // copy for signature contains them.
     may: (passage) => seesPay(passage.replace(nationalIdPlaceholderKey(''), '')),
   }
 }
@@ -166,7 +168,10 @@ async function laterWarnings(db: Reader, order: OrderTable, caller: Caller): Pro
   ]
 }
 
-/** Builds the signing copies of the orders in a request. The number and date are left to be written by hand. */
+/**
+ * Builds the printouts to be signed for all orders in one approval request. Each order's number and date are left
+ * blank, to be written by hand.
+ */
 export async function buildOrderSigningCopies(db: Reader, id: string, signature: string[], caller: Caller) {
   const first = await orderById(db, id)
   if (!first) return null

@@ -1,4 +1,5 @@
-// What an order says about its people: one person within its sentence, several in the rows of its annex.
+// Builds the text about the officials in a printed personnel order. A single official is described in the order's own
+// text. Several officials are listed in an annex table.
 import {markWithheld} from '#services/documents'
 import {formatBaht, formatDay} from '#thai'
 import {civilServant, formatPositionName} from '../../official/official.ts'
@@ -67,7 +68,10 @@ function newPostText(line: OrderLineTable, current: Partial<PostingColumns>): st
   )
 }
 
-/** Returns the new position, office or unit, worded to follow the order's verb without a space. */
+/**
+ * Returns the Thai phrase for where an order sends a person: the new position, office or unit. The phrase is printed
+ * directly after the order's verb, with no space between them.
+ */
 function destination({line, posting, oldUnit, newUnit, terms}: PrintedOrderPerson): string {
   if (appointmentOrderActions.includes(line.action))
     return joinOrderPhrases(newPostText(line, posting), newUnit || oldUnit)
@@ -102,8 +106,8 @@ function verbOf(person: PrintedOrderPerson): string {
 const distinct = (texts: string[]): string => [...new Set(texts)].join('และ')
 
 /**
- * Builds the placeholder values for an order's operative sentence. Thai puts a space before a name, but none before a
- * common noun.
+ * Builds the values for the placeholders in a personnel order's main sentence, such as who is affected and how. A
+ * person's name gets a leading space, as Thai requires. A common noun, such as 'civil servants', does not.
  */
 export function buildOrderSentenceValues(people: PrintedOrderPerson[]) {
   const isOnProbation = people.every(({isReinstated, personnelType}) => !isReinstated && personnelType === civilServant)

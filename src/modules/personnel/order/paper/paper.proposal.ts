@@ -1,4 +1,4 @@
-// The approval request for an order, with the list of its people.
+// Defines how a personnel order is submitted for approval. The request lists the people whom the order affects.
 
 import {type Reader, type Translate, translator} from '#core'
 import {forbidden} from '#lib'
@@ -62,7 +62,7 @@ export const orderApproval: ApprovalKind = {
   draw: drawOrder,
   requireAuthor: async (deps, db, caller, id) => {
     const author = await requireOrderAuthor(deps, db, caller, id)
-    // The editor shows the memorandum with its amounts.
+    // The wording editor shows the memorandum's salary amounts unredacted, so refuse users who may not see them all.
     if (await orderShowsRestrictedPay({db}, caller.ability, id)) throw forbidden()
     return {...author, href: `${orderPath(id)}/proposal`}
   },
@@ -148,15 +148,16 @@ async function drawOrder(db: Reader, id: string, frozen?: ApprovalRequest['names
   const warningsNow = (await listOrderLineWarnings(db, order, lines)).map((each) =>
     t('order.atLine', {place: each.place, name: nameOf(each.officialId), problem: formatOrderLineWarning(each, t)}),
   )
-  // Save the warnings in the approval request's snapshot, because they depend on other personnel files that can change.
-  // Requests from earlier releases have no warnings or previous salaries. They are rendered without them, and can still
-  // be signed unless a warning now applies.
+  // `say` saves the warnings with the approval request, because they depend on other personnel files that can change.
+  // Requests submitted in earlier releases saved neither warnings nor previous salaries, so they are shown without
+  // both. Such a request can still be signed, unless a warning now applies.
   const warnings = linesToBlocks(say('warnings', warningsNow.join('\n')))
   const showsOldPay = frozen === undefined || 'warnings' in frozen
   const oldPay = ({officialId, toSalary}: OrderLineTable) =>
     showsOldPay && toSalary !== null ? oldPayText(salaries.get(officialId)?.salary) : ''
-  // Save in the snapshot which lines are reinstatements. A request that was submitted as a first appointment then keeps
-  // that wording and can still be signed.
+  // Which order entries reinstate a former official is decided once, at submission, and saved with the approval
+  // request. Deciding it again could reword a first appointment as a reinstatement, and a request whose text has
+  // changed cannot be signed.
   const reinstatements = frozen
     ? (frozen.reinstatements ?? '')
     : [...(await findReinstatementIds(db, [order]))].join(' ')
@@ -169,12 +170,13 @@ async function drawOrder(db: Reader, id: string, frozen?: ApprovalRequest['names
     (frozen ? 'notRaised' in frozen : lines.some(isZeroIncreaseLine)) && say('notRaised', t('order.notRaised'))
   function actionOf(line: OrderLineTable): string {
     if (notRaised && isZeroIncreaseLine(line)) return notRaised
-    // Omit the action's label, because the amount already comes with the word for salary. Older requests printed the
-    // word twice.
+    // Print no action label for a salary change, because the amount is already labelled 'salary'. Requests submitted by
+    // older releases printed the word twice, and keep doing so.
     if (line.action === 'salary' && (frozen === undefined || 'salaryVerb' in frozen)) return say('salaryVerb', '')
     return formatOrderKind(line.action, reinstatements.includes(line.id), t)
   }
-  // A recruit's file already holds the new post. Earlier requests printed that post as the former one.
+  // Print a dash as a new recruit's former position, because their personnel file already shows the new one. Older
+  // approval requests printed the new position there, and keep that text.
   const isRecruit = (line: OrderLineTable) => line.action === 'instate' && !reinstatements.includes(line.id)
   const formerPost = (line: OrderLineTable) =>
     isRecruit(line) && (frozen === undefined || 'noFormerPost' in frozen)
@@ -223,7 +225,10 @@ async function drawFolder(db: Reader, order: OrderTable, frozen: ApprovalRequest
   }
 }
 
-/** The order that this one corrects or cancels, as it is cited; empty if there is none. */
+/**
+ * Formats a citation of the earlier order that this one corrects or cancels, with its issuer, number and subject.
+ * Returns an empty string if there is no such order.
+ */
 async function citeOriginalOrder(db: Reader, {correctsOrderId}: OrderTable): Promise<string> {
   const original = correctsOrderId === null ? undefined : await orderById(db, correctsOrderId)
   return original ? `คำสั่ง${original.issuer} ที่ ${formatOrderNumber(original)} เรื่อง ${original.subject}` : ''

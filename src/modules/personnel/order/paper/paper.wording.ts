@@ -33,7 +33,10 @@ const commands: Readonly<Record<string, string>> = {
 
 const longDay = (day: Day): string => formatDay(day, 'th', 'long')
 
-/** The reason as one paragraph. It opens with ด้วย, unless the writer has chosen another usual opening. */
+/**
+ * Formats the reason for a personnel order as one paragraph. It adds the formal opening word ด้วย ('whereas'), unless
+ * the text already starts with a customary opening.
+ */
 export function formatOrderPreamble({preamble}: OrderTable): string {
   const text = (preamble ?? '').replace(/\s+/g, ' ').trim()
   return text === '' || /^(ด้วย|ตาม|เพื่อ|เนื่อง|สืบเนื่อง|โดยที่|อนุสนธิ)/.test(text) ? text : `ด้วย${text}`
@@ -74,8 +77,9 @@ export type PrintedOrderContent = {
 }
 
 /**
- * Chooses an order's operative sentence and wording variant. A salary amendment replaces only its own people's results,
- * while a correction replaces the whole earlier order.
+ * Chooses the template for the sentence that states what an order commands, and the key of that wording variant. A
+ * correction's sentence replaces the whole earlier order. A salary amendment's sentence replaces only the results of
+ * the people whom it lists.
  */
 function commandOf(
   order: OrderTable,
@@ -104,8 +108,8 @@ function commandOf(
 const remedy = 'หากไม่เห็นด้วยกับคำสั่งนี้ ผู้ถูกสั่งมีสิทธิอุทธรณ์หรือร้องทุกข์ แล้วแต่กรณี ตามหลักเกณฑ์และภายในระยะเวลาที่กฎหมายกำหนด'
 
 /**
- * Builds the body of a printed order. `frozenText` is its text in the approval request: an order submitted without the
- * notice of legal remedies stays without it.
+ * Builds the body of a printed personnel order. `frozenText` is the order's text as it was submitted for approval. If
+ * that text lacks the paragraph on the right to appeal, the printed order omits the paragraph too.
  */
 export function buildPrintedOrderBody(order: OrderTable, content: PrintedOrderContent, frozenText?: string) {
   const {issuer, cites, resolutionCited, preamble} = order

@@ -67,7 +67,10 @@ export async function renewContracts(
   }
 }
 
-/** Removes the contracts that these entries created, when their order is undone. */
+/**
+ * Removes from the personnel files the employment contracts that these order lines created. Called when a renewal order
+ * is undone.
+ */
 export async function undoRenewals(
   tx: Tx,
   lines: readonly OrderLineTable[],
@@ -81,7 +84,10 @@ export async function undoRenewals(
   }
 }
 
-/** The renewals whose contract was corrected or followed by another one since. */
+/**
+ * Finds the order lines that renewed a contract which is no longer the employee's latest. The contract has since been
+ * corrected or followed by another.
+ */
 export async function findSupersededRenewals(db: Reader, lines: readonly OrderLineTable[]): Promise<OrderLineTable[]> {
   const renewals = lines.filter(isRenewal)
   const contracts = await loadContractEntries(

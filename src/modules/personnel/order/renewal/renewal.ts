@@ -12,10 +12,10 @@ import type {contractRenewalLineFields} from '../line/line.fields.ts'
 import {blankOrderLine, type NewOrderLine} from '../line/line.ts'
 import type {OrderLineTable} from '../tables.ts'
 
-/** The kind of staff that has contracts. */
+/** The staff category 'government employee', whose members are employed on contracts. */
 export const contractStaffCategory = 'พนักงานราชการ'
 
-/** What a renewal needs besides the official and the last day. */
+/** The extra data stored in the `details` of an order entry that renews an employment contract. */
 type Renewal = {contractNumber: string | null}
 
 type RenewalLine = Input<typeof contractRenewalLineFields>
@@ -43,7 +43,10 @@ export function formatRenewalContractNumber(
   return number === null ? null : t('order.renewal.contract', {number})
 }
 
-/** What prevents a renewal. `contracts` are the valid contracts of the official. */
+/**
+ * Lists the reasons why an employee's contract cannot be renewed from the date `on`, such as an overlap with another
+ * contract. `contracts` holds the employee's valid contracts.
+ */
 export function validateContractRenewal(
   {untilOn}: Pick<OrderLineTable, 'untilOn'>,
   {personnelType}: Pick<OfficialRow, 'personnelType'>,

@@ -4,7 +4,10 @@ import type {Facts} from '#core/rules'
 import {levelRank, type PositionLevel, type PositionType} from '../../position/position-level.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 
-/** What the file says about the day before the order takes effect; null where it is unknown. */
+/**
+ * The official's position type and level, and whether they had left the service, on the day before the order takes
+ * effect. Null means that the personnel file does not say.
+ */
 type Before = {positionType: string | null; positionLevel: string | null; hadLeft: boolean}
 
 export type OrderLineRuleInput = Pick<
@@ -21,7 +24,10 @@ export type OrderLineRuleInput = Pick<
   Pick<OrderTable, 'orderedBy' | 'orderedOn' | 'delegationCited' | 'effectiveOn'> & {
     personnelType: string
     before: Before
-    /** The administration that the new post belongs to, from the line or the register of posts. */
+    /**
+     * The level of government administration to which the official's new position belongs. It comes from the order line
+     * or from the register of positions.
+     */
     administration: string | null
   }
 

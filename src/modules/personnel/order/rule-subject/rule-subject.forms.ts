@@ -6,7 +6,10 @@ import {orderLinePath, orderPath} from '../order.ts'
 import type {OrderTable} from '../tables.ts'
 import {findOrderByLineId} from './rule-subject.store.ts'
 
-/** Maps the inputs of compliance rules to the fields in which HR can enter them on an order line's compliance form. */
+/**
+ * HR enters some of the values that compliance rules need about a personnel order's entry in a separate form. This maps
+ * each value's name in the rules to its field in that form.
+ */
 const factFields: Readonly<Record<string, string>> = {
   orderedBy: 'orderedBy',
   delegationCited: 'delegationCited',
@@ -20,9 +23,9 @@ const factFields: Readonly<Record<string, string>> = {
 }
 
 /**
- * Finds the form that changes a value which compliance rules read from a line of a personnel order. Values not in
- * `factFields` are part of the order's text. They can be changed only in a draft, after recalling the approval request,
- * or in an order entered from paper.
+ * Returns the path of the form for correcting `fact`, a value on a personnel order's line that a compliance rule
+ * checks. Values in `factFields` have their own form. Other values are part of the order's text, which is editable only
+ * in a draft, a recalled order or an order entered from paper.
  */
 async function formPath(db: Reader, order: OrderTable, lineId: string, fact: string): Promise<string | null> {
   if (fact in factFields) return `${orderLinePath(lineId)}/facts#f-${factFields[fact]}`
@@ -44,7 +47,10 @@ export const findFormToFixOrderLineBreach: RuleSubject['mend'] = async (id, fact
   return href ? {href, isAllowed} : null
 }
 
-/** Finds the next form on the way to issuing an order. Orders that were proposed together share one request. */
+/**
+ * Finds the form for an order's next step: proposing, signing or issuing it. Orders that were proposed together share
+ * one approval request, and so one signature form.
+ */
 export async function findNextOrderIssuingForm(id: string, context: FormToFixBreachContext): Promise<FormToFixBreach> {
   const {state, folderId} = (await rowById(context.deps.db, 'personnelOrder', id)) ?? {}
   if (state === 'draft') return `${orderPath(id)}/proposal`

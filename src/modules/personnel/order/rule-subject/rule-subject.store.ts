@@ -1,4 +1,4 @@
-// Loads lines of orders for the rules of law, with a fixed number of queries per batch.
+// Loads the lines of personnel orders for compliance checks, with a fixed number of queries per batch.
 
 import {
   type Ability,
@@ -18,7 +18,10 @@ import {activeOrderStates, appointmentOrderActions, type OrderAction, resignatio
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 import type {OrderLineRuleInput} from './rule-subject-line.ts'
 
-/** An order entry as the rules read it, with the id, unit and official's name that identify it in a list. */
+/**
+ * One line of a personnel order, with the data that the compliance rules check. The ID, unit and official's name
+ * identify the line in lists.
+ */
 export type OrderLineForRules = OrderLineRuleInput & Pick<OrderLineTable, 'id'> & Pick<OrderTable, 'unitId'> & Person
 type Person = {title: string; firstName: string; surname: string}
 
@@ -138,7 +141,10 @@ async function statusesOf(db: Reader, lines: readonly OrderLineTable[]) {
   return Map.groupBy(found, ({officialId}) => officialId)
 }
 
-/** Returns the id of the position that an entry assigns, or of the current position if the entry names none. */
+/**
+ * Returns the ID of the position that an order line appoints the official to. If the line names no position, returns
+ * the ID of the one that they already hold.
+ */
 const postOf = ({toPositionId, toPositionNumber}: OrderLineTable, posting: Posting | undefined) =>
   toPositionId ?? (toPositionNumber === null ? (posting?.positionId ?? null) : null)
 
@@ -176,8 +182,9 @@ async function ruleSubjectLinesOf(
 const maxFilesToRecheck = 500
 
 /**
- * Creates a function that lists the entries to recheck after an order or personnel file changes. A corrected file may
- * alter an official's previous level.
+ * Creates a function that lists the order lines whose compliance must be rechecked after some events. These are the
+ * lines of changed orders, and the lines about officials whose file was corrected. A correction can alter the level
+ * that the official held before the order.
  */
 export const createOrderLineRecheckFinder =
   (actions: readonly OrderAction[]) =>

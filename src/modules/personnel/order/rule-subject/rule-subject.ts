@@ -14,12 +14,15 @@ import {
 } from './rule-subject.store.ts'
 import {buildAppointmentFacts, buildResignationFacts, type OrderLineRuleInput} from './rule-subject-line.ts'
 
-/** What an order does with somebody's post. `reinstate` appoints somebody who had left the service. */
+/**
+ * The types of appointment that a personnel order can make. `reinstate` is the appointment of someone who had left the
+ * service.
+ */
 const appointmentActions = ['instate', 'relocate', 'transfer', 'promote', 'reinstate', 'other'] as const
 
 /**
- * The rule subject for one official's appointment by an order. `orderedOn` selects the version of the law; if it is
- * missing, the date of the check is used.
+ * Declares the facts that compliance rules can check about one official's appointment. The law in force on the order's
+ * date (`orderedOn`) applies. If that date is missing, the date of the check is used.
  */
 const appointment: Subject = {
   name: 'appointment',
@@ -56,7 +59,7 @@ const appointment: Subject = {
   },
 }
 
-/** The rule subject for one official's resignation under an order. */
+/** Declares the facts that compliance rules can check about one official's resignation in a personnel order. */
 const resignation: Subject = {
   name: 'resignation',
   label: {th: 'การลาออกจากราชการ', en: 'resignation'},
@@ -97,7 +100,10 @@ const lineRuleSubject = (
   touchedBy: {hears: ['Order', 'Official'], ids: createOrderLineRecheckFinder(actions)},
 })
 
-/** The record pages that show compliance results of order entries, each with the column that selects its entries. */
+/**
+ * The pages of an order and of an official both show compliance results for order lines. This maps each record type to
+ * the column that finds its lines.
+ */
 const pages: Readonly<Record<string, 'orderId' | 'officialId'>> = {Order: 'orderId', Official: 'officialId'}
 
 /**

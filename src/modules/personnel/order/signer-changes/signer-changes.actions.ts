@@ -28,7 +28,8 @@ export async function completeSignerChanges(tx: Tx, deps: Deps, id: string, scan
   const order = await lockDraftOrder(tx, id)
   const approval = await findApprovalAwaitingCorrection(tx.db, order)
   if (!approval) throw conflict('order.signerChanges.notBegun')
-  // Opinions were given on the earlier text, so they stay with the earlier request.
+  // Route the corrected order straight to the governor. Other officials' opinions are not copied to the new request,
+  // because they were about the earlier text.
   const requestId = await proposeOrder(tx, deps, id, {route: 'governor', note: null})
   const effectiveOn = {key: 'paperComparison.day', values: {day: order.effectiveOn}}
   const facts = [{label: 'order.effectiveOn', value: effectiveOn, isPublic: true}]

@@ -1,4 +1,5 @@
-// The signer may change a person, post, amount or date by hand. HR then corrects the order before it is numbered.
+// Handles handwritten changes that the signer made on a printed order, such as a different person, position, amount or
+// date. HR corrects the stored order to match the paper before the order gets its number.
 import type {Ability, Deps, Reader, Translate} from '#core'
 import {listRecordDecisions} from '#services/approvals'
 import {findSignerChanges, readSignatureLines} from '#services/documents'
@@ -18,7 +19,10 @@ export async function findSignerChangesBlocker(db: Reader, order: OrderTable): P
   return (await findApprovingStep(db, order.decisionId ?? ''))?.onPaper ? null : 'order.signerChanges.signedOnScreen'
 }
 
-/** Returns the withdrawn approval of a draft that is being corrected to the signed paper, or null for any other order. */
+/**
+ * If the signer changed a printed order by hand, its approval is withdrawn so that the draft can be edited to match.
+ * This returns that withdrawn approval, or null if the order is not in this situation.
+ */
 export async function findApprovalAwaitingCorrection(db: Reader, {id, state, decisionId}: OrderTable) {
   const [request] = state === 'draft' && decisionId ? await listRecordDecisions(db, 'Order', id) : []
   const step = request?.state === 'recalled' ? await findApprovingStep(db, request.id) : undefined
@@ -46,7 +50,10 @@ export async function buildSignerChangesPrompt(db: Reader, order: OrderTable, t:
   return {...offer, text: null, items}
 }
 
-/** The notice on an issued order of a salary round that the signer changed. The notice leads to the amendment forms. */
+/**
+ * Builds the notice shown on an issued salary order that the signer changed by hand. It links to the forms that amend
+ * the salary increases.
+ */
 export async function buildSalaryAmendmentNotice(deps: Deps, ability: Ability, order: OrderTable, t: Translate) {
   if (order.salaryRoundId === null || !(await findSignerChanges(deps.db, orderDocumentTemplate.name, order.id)))
     return null

@@ -45,7 +45,8 @@ export async function planDepartmentTransfers(
     const own = entries
       .get(line.officialId)
       ?.findLast(({entryId, validFrom}) => !undone.has(entryId) && (validFrom ?? '') <= order.effectiveOn)
-    // Keep an affiliation that HR has already entered for the effective date.
+    // Skip this official if HR has already recorded which department they belong to from the order's effective date.
+    // That entry must not be overwritten.
     if (!row || own?.validFrom === order.effectiveOn) continue
     const named = posts.get(line.toPositionId)
     const transfer = resolveDepartmentTransfer(line, {
@@ -75,8 +76,8 @@ async function postsById(db: Reader, ids: string[]) {
 }
 
 /**
- * Loads lookups for a unit's ministry and for the positions of its office. Only positions record a department; units do
- * not.
+ * Loads two lookups by unit ID: the unit's ministry, and the positions in the unit's office. The positions are needed
+ * to find the department, which is not stored on units.
  */
 async function officesOf(db: Reader, lines: Lines) {
   const units = await loadUnitDirectoryOnDate(db)
@@ -117,7 +118,8 @@ export async function listMissingTransferDetails(
 }
 
 /**
- * Loads the valid `belonging` file entries that these order entries wrote. Each has its order entry's id as `entryId`.
+ * Loads the personnel file entries that these order lines created to record an official's department (entry type
+ * `belonging`). Only valid entries are returned. Each one's `entryId` is the ID of its order line.
  */
 export async function listAffiliationsFromOrderLines(db: Reader, lines: Lines) {
   const entries = await belongingsOf(db, appointing(lines))

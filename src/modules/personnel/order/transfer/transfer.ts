@@ -28,8 +28,8 @@ export type DepartmentTransfer = {
 export type TransferContext = {
   was: DepartmentAffiliation
   /**
-   * The affiliation of the position that the order line names or, if it names none, of every position in the
-   * destination office.
+   * The departments of the positions that the official may be moving to. This is the one position named in the order
+   * line or, if none is named, every position in the destination office.
    */
   posts: readonly DepartmentAffiliation[]
   /** The ministries of the official's old and new units. */
@@ -59,8 +59,9 @@ export function resolveDepartmentTransfer(line: OrderLineTable, move: TransferCo
 }
 
 /**
- * Whether an entry may change the official's department. Entries other than transfers imply this only by naming a
- * position or a unit of another ministry.
+ * Whether a line of a personnel order may move the official to another department. A transfer always may, and so may a
+ * move into the province that names a department. Other lines may only if they name a specific position, or a unit
+ * under a different ministry.
  */
 const mayChangeDepartment = (
   {action, toPositionId, toDepartment}: OrderLineTable,

@@ -15,7 +15,7 @@ import {replaceTableTexts, workbookWithLayouts} from '../../../../support/servic
 
 const once = onceOf(test)
 
-/** Payments of 1, 2, 3 … baht. */
+/** Builds a test ledger with `count` payments. The first is for 1 baht, the second for 2 baht, and so on. */
 const payments = (count: number): TableHeadingsAndRows => ({
   headings: ['เลขที่เอกสาร', 'วันที่', 'ผู้รับเงิน', 'จำนวนเงิน'],
   rows: Array.from({length: count}, (_, at) => [`ฎ.${at + 1}`, {date: '2026-10-05'}, '<b>ร้านริมโขง</b>', at + 1]),

@@ -5,13 +5,13 @@ import {setUpAuditOffice} from '../../../../support/audit/audit-office.ts'
 test('the sampling calculator reproduces published sample sizes and upper error limits', async (t) => {
   const {client} = (await setUpAuditOffice(t)).auditor
   const ask = async (query: string) => (await client.getJson(`/audit/sampling/${query}`)).json()
-  // AICPA, Audit Sampling (2017), tables A-1, C-1 and A-3
+  // The expected values below come from the AICPA guide Audit Sampling (2017), tables A-1, C-1 and A-3.
   t.is((await ask('size?method=attribute&confidence=95&tolerable=5&expected=2')).n, 181)
   t.is((await ask('size?method=monetary&confidence=95&tolerable=10&expected=2')).n, 47)
   t.is(Math.ceil((await ask('bound?method=attribute&confidence=95&n=25&deviations=0')).upperPercent * 10), 113)
   // The expected value comes from EZ-Quant, the sampling software of the US Defense Contract Audit Agency.
   t.is((await ask('size?method=attribute&confidence=90&tolerable=8&expected=0&population=500')).n, 27)
-  // Touw and Hoogduin (2011), pages 125 and 144
+  // The expected values below come from Touw and Hoogduin (2011), pages 125 and 144.
   t.is((await ask('bound?method=attribute&confidence=90&n=102&deviations=0&population=1200')).upperItems, 25)
   const {upperPercent} = await ask('bound?method=monetary&confidence=95&n=145&taints=0.4,-1,0.5,0.19887')
   t.is(upperPercent.toFixed(6), '3.251936')

@@ -19,8 +19,8 @@ const days = ['2027-01-15', '2027-01-17', '2027-01-18', '2027-01-25']
 const verbs = ['edit', 'sample', 'sign', 'review', 'note', 'answer', 'clear', 'leave', 'return'] as const
 
 /**
- * Extra entries that make signing and reviewing more likely than other actions. Most steps are taken by the first
- * auditor, who created the working paper.
+ * These duplicates are added to `verbs`, so that random sequences sign and review more often. Likewise, `who` below
+ * lists auditor 0 twice, to favour the auditor who created the working paper.
  */
 const often = ['sign', 'sign', 'review', 'review', 'review', 'review'] as const
 

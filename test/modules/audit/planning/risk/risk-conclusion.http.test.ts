@@ -142,8 +142,8 @@ test('a plan’s memorandum says that it is based on a risk assessment only if t
   const unassessed = await propose()
   t.notRegex((await governor.client.get(unassessed)).text, /จากการประเมินความเสี่ยงของหน่วยรับตรวจ/)
   await postAndAssertAccepted(t, governor, `${unassessed}/signature`, approveInput)
-  // An earlier release did not store whether the assessment was finalised, and its requests must keep their original
-  // wording.
+  // Simulate an approval request from an earlier release, which did not store whether the risk assessment was
+  // finalised. Its text must still say that the plan is based on the risk assessment.
   const earlier = await planApproval.draw(deps.db, idFromPath(plan), {})
   t.regex(earlier?.document.opening ?? '', /จากการประเมินความเสี่ยงของหน่วยรับตรวจ/)
 })

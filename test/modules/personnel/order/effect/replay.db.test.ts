@@ -250,7 +250,8 @@ test('after any sequence of orders, corrections and imports, queries by effectiv
           ['nationalId', 'title', 'firstName', 'surname', 'birthDate', 'enteredOn', 'unit', 'salary'],
         )
         const report = await importOfficials(deps, run.caller, bytes, {answers: {'newer:all': 'workbook'}})
-        // An import cannot overwrite a salary that an order set. A later correction may have set the same amount.
+        // An import must refuse to overwrite a salary that an order set. If it refuses, accept a match with any ordered
+        // amount, because a later manual correction may have set that same amount again.
         const ordered = whose.said.filter(({kind, order}) => kind === 'pay' && order !== null)
         if (report.refused === 1) {
           t.true(ordered.some(({value}) => value === row.salary))

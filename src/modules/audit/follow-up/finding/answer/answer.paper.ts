@@ -90,8 +90,8 @@ export function responseSummaryRows(
 ) {
   const standOf = (finding: FindingTable): string => {
     const own = payload.get(finding.id)
-    // If the agency disputed an earlier version of the finding and has not responded to the amendment, the finding is
-    // still reported as disputed. An earlier agreement does not carry over in this way.
+    // A finding may have been amended after the agency responded. An earlier disagreement still counts in that case. An
+    // earlier agreement does not, so the finding is reported as unanswered.
     if (own && (own.answer.stance !== 'agree' || respondsToCurrentVersion(finding, own))) return stanceLabel(own)
     return noResponseLabel(final)
   }

@@ -32,7 +32,8 @@ export function replyRoutes(router: Routes, deps: Deps): void {
       const files = await listFileViewsByRecord(deps, responseFilesSubject, [latest.id], t)
       return {
         ...(await page()),
-        // A rejected form shows the latest response, so it carries that response's id instead of the submitted id.
+        // The form always shows the agency's latest response, even when it is redisplayed after an error. The hidden
+        // field must therefore hold that response's ID, not the ID that was submitted.
         hidden: [{name: 'answer', value: latest.id}],
         response: {...buildResponseView(latest, {finding, files}, t), reply: null},
       }

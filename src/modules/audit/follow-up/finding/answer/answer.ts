@@ -1,4 +1,5 @@
-// An agency's answer as the auditors and the governor read it, and the auditors' reply.
+// Helpers for the auditors' and the governor's view of an agency's response to a finding, and for the auditors' reply
+// to it.
 import type {FindingResponseTable, FindingTable} from '../tables.ts'
 
 /**
@@ -14,8 +15,9 @@ export const isResponseConfirmed = ({confirmedOn}: Pick<FindingResponseTable, 'c
   confirmedOn !== null
 
 /**
- * The stance and reply date of a finding's latest confirmed response. `proposed` is the id of a pending amendment or
- * withdrawal, if any.
+ * Summarises the agency's latest confirmed response to an audit finding. `stance` is whether the agency agrees, and
+ * `repliedOn` is when the auditors replied. `proposed` is the ID of a pending amendment or withdrawal of the finding,
+ * if any.
  */
 export type FindingResponseSummary = {
   stance: FindingResponseTable['stance'] | null

@@ -35,8 +35,8 @@ export type FindingCounts = Record<Exclude<BoardQuickFilter, 'reply'> | 'all' | 
 }
 
 /**
- * Counts the open findings of these audit units. `overdueOf` is by agency, the
- * highest number first.
+ * Counts the open findings of the given audit units. In the result, `overdueOf` lists the number of overdue findings
+ * per audited agency, highest first.
  */
 export async function countOpenFindings(db: Reader, units: readonly string[], today: Day): Promise<FindingCounts> {
   const counts: Omit<FindingCounts, 'overdueOf'> = {

@@ -38,7 +38,9 @@ export type FindingsBoardData = {
   torts: number
   onFirst: boolean
   agencies: ReadonlyMap<string, Agency>
-  /** The first audit unit for which the reader can register findings of other bodies. */
+  /**
+   * The first audit unit in which the user may record findings made by external audit bodies, or null if there is none.
+   */
   unit: {id: string} | null
   /** The office's severity levels, most severe first. */
   severities: readonly string[]

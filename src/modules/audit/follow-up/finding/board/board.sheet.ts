@@ -1,4 +1,4 @@
-// The board as a workbook, with the same rows in the same order as the list.
+// Exports the list of audit findings as a spreadsheet, with the same rows in the same order as on the page.
 
 import {type Translate, termsInEnglish, translator} from '#core'
 import {forbidden} from '#lib'

@@ -16,7 +16,10 @@ import type {BoardFilter} from './board.ts'
  */
 type Listed<Row> = Row & {outstanding?: number | null}
 
-/** Reads one page of findings. The workbook reads more columns than the page. */
+/**
+ * A function that loads one page of findings. The row type is generic, because the spreadsheet export needs more
+ * columns than the web page.
+ */
 type ReadPage<Row> = (...query: Parameters<typeof listBoardFindings>) => Promise<Row[]>
 
 export const findingsBatchSize = 1000

@@ -120,8 +120,8 @@ const gradeIndex = (db: Reader, filter: BoardFilter, {severity, between}: Severi
 }
 
 /**
- * Lists the severity levels to scan, in the order of the office's list. Levels that the office no longer uses come
- * last.
+ * Lists the severity levels whose findings are queried separately, in the order that the office has configured.
+ * Findings may still have a level that the office no longer uses. The ranges at the end of the result cover those.
  */
 function listSeverityRanges({order, severity}: BoardFilter, severities: readonly string[]): SeverityRange[] {
   if (severity !== undefined) return [{severity, rank: 0}]
@@ -196,7 +196,8 @@ async function runMergedScans<R extends BoardRow>(
   filter: BoardFilter,
   {columns, severities, ...params}: BoardQuery & {columns: Columns},
 ): Promise<R[]> {
-  // The reply filter includes closed findings, because a reply can still be due after closure.
+  // By default only open findings are listed. When filtering for findings that need a reply, include closed ones too,
+  // because a reply can still be due after closure.
   const usual = filter.what === 'reply' ? boardStates : openFindingStates
   const states = filter.state ? [filter.state] : usual
   const grades = listSeverityRanges(filter, severities).filter(

@@ -10,7 +10,7 @@ import {countOpenFindings, earliestFindingDueDate, listFindingsAwaitingAuditors}
 import {listInspectableAuditUnitIds} from './board.store.ts'
 import {type BoardFilter, boardQueryParams, findingsBoardPath} from './board.ts'
 
-/** The maximum number of agencies with overdue findings that get their own task. */
+/** The user's task list shows a separate task for each agency with overdue findings, up to this many agencies. */
 const maxAgencies = 5
 
 /**
@@ -36,7 +36,8 @@ export const followUpTasks: ReadTasks = async ({db, clock}, {ability}) => {
   const works = units.some((unitId) => can(ability, 'follow-up', 'Finding', {unitId}))
   if (!works) {
     const agencies = await agenciesById(db)
-    // The tasks for individual agencies appear only in the page's JSON.
+    // Also count the overdue findings of each agency. These tasks are included in the Today page's JSON, but are not
+    // displayed in its HTML.
     const overdue = counts.overdueOf.slice(0, maxAgencies).flatMap(({agencyId, count}) =>
       buildSummaryTask('followUp.tile.overdueOf', count, board({what: 'overdue', agency: agencyId}), {
         label: {key: 'followUp.tile.overdueOf', values: {agency: agencies.get(agencyId)?.name ?? ''}},

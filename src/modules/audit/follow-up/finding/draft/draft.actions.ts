@@ -24,7 +24,10 @@ import {listFindingFollowUps, listFindingResponses} from '../follow-up/follow-up
 import {validateEarlierFindingReference} from '../repeat.store.ts'
 import {isHighestSeverity, loadSeverityLevels} from '../severity.ts'
 
-/** The engagement, locked, if the actor may draft findings in it. @throws Refusal not-found, forbidden, conflict */
+/**
+ * Locks and returns an engagement, checking that the user may draft findings in it.
+ * @throws Refusal not-found, forbidden, conflict
+ */
 async function lockEngagementForDrafting(tx: Tx, id: string): Promise<EngagementTable> {
   const engagement = await lockOpenEngagement(tx, id, 'work', null)
   tx.require('draft', 'Finding', {unitId: engagement.unitId})

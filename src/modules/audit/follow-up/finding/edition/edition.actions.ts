@@ -297,8 +297,9 @@ function answerDue({engagement, finding, edition}: LockedEdition, today: Day): D
 }
 
 /**
- * Returns the date from which the deadline for reporting a serious finding to the governor runs, after an amendment. It
- * is today if the amendment makes the finding serious, and null if the finding is not serious.
+ * Returns the date on which an amended finding was noted as serious. The deadline for informing the governor runs from
+ * that date. It is today if the amendment makes the finding serious, and null if the finding is not serious. Once the
+ * governor has been informed, the date no longer changes.
  */
 async function seriousNotedDate(tx: Tx, finding: FindingTable, severity: string): Promise<Day | null> {
   if (finding.seriousReportedOn !== null) return finding.seriousNotedOn

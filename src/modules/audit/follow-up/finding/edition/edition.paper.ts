@@ -45,12 +45,13 @@ function orderBlocks(orders: readonly {what: string}[], {kind}: FindingEditionTa
 }
 
 /**
- * The letter's template as registered with the archive. A letter number entered with the signed original is also saved
- * on the amendment or withdrawal.
+ * The archive's template for the letter that amends or withdraws an audit finding. When a user enters the letter's
+ * number along with its signed original, `recordNumber` also saves that number on the amendment or withdrawal.
  */
 export const archivedEditionLetter: DocumentTemplate = {
   ...findingEditionLetter,
-  // Version 0 is safe here, because the version is checked only when an existing number is corrected.
+  // `version: 0` is a placeholder. The row version is checked for edit conflicts only when an existing letter number is
+  // corrected.
   recordNumber: (tx, deps, id, numbered) =>
     recordEditionLetterNumber(tx, deps, id, {...numbered, reason: null, version: 0}),
 }

@@ -66,8 +66,9 @@ async function findLastClosing(db: Reader, unitId: string, from: Day): Promise<P
 }
 
 /**
- * Builds the template of a period's follow-up report, which belongs to the audit unit and has no record of its own.
- * Without `request`, it covers the current fiscal year and omits the totals of tort cases.
+ * Builds the template for the report on findings followed up during a period. The report has no database row, so it is
+ * identified by the audit unit's ID. Without `request`, it covers the current fiscal year and omits the totals of tort
+ * cases.
  */
 export const periodFollowUpMemo = (request?: {period: {from: Day; to: Day}; ability: Ability}): DocumentTemplate => ({
   name: periodReportName,

@@ -112,8 +112,8 @@ const inProgressChange = ({state}: FindingTable): Partial<FindingTable> =>
   state === 'responded' ? {state: 'in-progress'} : {}
 
 /**
- * Returns the change to a finding's repaid total. A total entered late for an earlier date does not replace a newer
- * total.
+ * Returns the column update that sets a finding's total repaid amount to `returned`. Returns no update if a total for a
+ * date after `onDay` is already recorded.
  */
 async function repaidTotalChange(tx: Tx, finding: FindingTable, returned: number | null, onDay: Day) {
   if (returned === null) return {}

@@ -154,7 +154,10 @@ async function loadFollowUpPanel(
   return {view: followUpPanelTemplateName, model: followUpPanel(read, {ability, lang, today: clock.today(), t})}
 }
 
-/** The panel on the page of every issued finding. */
+/**
+ * Adds the follow-up panel to the page of an issued finding. The panel shows the agency's responses and the follow-up
+ * steps.
+ */
 export const followUpPanels: NonNullable<Module['panels']> = async (deps, caller, {subject, id}, lang) => {
   const panel = subject === 'Finding' ? await loadFollowUpPanel(deps, caller, id, lang) : null
   return panel ? [panel] : []

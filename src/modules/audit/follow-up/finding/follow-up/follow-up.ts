@@ -58,9 +58,9 @@ export const correctiveActionIncompleteSql = 'done_reported_on is null and verif
 export const earliestKnownDate = (...days: (Day | null)[]): Day | null => days.filter(Boolean).sort()[0] ?? null
 
 /**
- * Returns whether backdating the completion of a corrective action to `day` would turn a missed deadline into a met
- * one. A demand from the Auditor General also has a second, later deadline. For an overdue demand, any backdating
- * therefore returns true, even to a date after the first deadline.
+ * Returns whether backdating a corrective action's completion to `day` would turn a missed deadline into a met one. For
+ * an overdue demand from the Auditor General, any backdating returns true. Such a demand has a second, later deadline,
+ * which the new date could meet even if it misses the first.
  */
 export function wouldMakeCompletionOnTime(
   {dueOn, doneReportedOn, verifiedOn, source}: FindingTable,

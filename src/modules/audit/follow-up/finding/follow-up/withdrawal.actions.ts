@@ -115,7 +115,11 @@ async function isVerdictSupported(db: Reader, id: string): Promise<boolean> {
   return (await filesOfRecords(db, verificationFilesSubject, pluckIds(verdict))).length > 0 || hasAgencyEvidence(db, id)
 }
 
-/** @throws Refusal invalid at `wrongScans`; conflict: a verification would be left without evidence */
+/**
+ * Deletes files that an agency attached to a finding by mistake.
+ * @throws Refusal invalid at `wrongScans` if a file is not one of the agency's; conflict if the finding's verification
+ * would be left without evidence
+ */
 export async function removeAgencyFiles(
   tx: Tx,
   id: string,

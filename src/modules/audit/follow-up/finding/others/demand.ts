@@ -1,5 +1,5 @@
-// Keeps the due dates of a demand from the Auditor General within the limits of its rules, so that the board, tasks and
-// compliance results agree.
+// Checks the due dates entered for a demand from the Auditor General against the legal deadlines. Later dates are
+// rejected, so that the findings list, the tasks and the compliance results agree.
 import type {Deps, Reader} from '#core'
 import {invalidField} from '#lib'
 import {loadRuleDeadlines} from '#modules/compliance'

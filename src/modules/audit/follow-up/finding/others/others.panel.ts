@@ -41,8 +41,8 @@ export const loadExternalFindingLetterPanels: PanelLoader = async (deps, {abilit
       : [],
   )
   /**
-   * Describes how late a reply was sent, or returns null. A reply for a specific reporting round is compared with that
-   * round's deadline.
+   * Says how many days late a reply to an external auditor was sent, or returns null if it was not late. If the reply
+   * is one of a series of periodic reports, its own period's deadline is used.
    */
   function describeLateness(reply: ExternalAuditorReplyTable) {
     const round = reply.roundCountsFrom ? rounds.find(({act}) => act?.id === reply.id) : undefined

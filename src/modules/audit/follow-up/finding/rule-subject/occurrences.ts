@@ -60,8 +60,8 @@ export function listAuditorGeneralReportPeriods(
 }
 
 /**
- * Lists the intervals of a recurring duty. The duty is suspended while the finding is closed, and its intervals restart
- * at each reopening.
+ * Lists the periods in which a recurring follow-up on a finding is due. No periods run while the finding is closed.
+ * Counting starts afresh each time it is reopened.
  */
 function intervalsWhileOpen(steps: readonly StoredFollowUpStep[], duty: Duty): IntervalOccurrence[] {
   if (duty.startsOn === null) return []

@@ -1,5 +1,5 @@
-// Reads the rounds of a finding's recurring duty (follow-ups, or reports to the Auditor General) for forms and links.
-// The rounds have the same numbers as in the compliance results.
+// Loads the periods of a finding's recurring duty: either following it up, or reporting on it to the Auditor General.
+// Forms and links use these periods, which are numbered as in the compliance results.
 import type {Deps} from '#core'
 import {type DutyOccurrenceWithDueDate, loadRecordStartDates, loadRuleDeadlines} from '#modules/compliance'
 import type {Day} from '#thai'

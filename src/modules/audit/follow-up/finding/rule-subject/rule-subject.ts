@@ -135,8 +135,9 @@ const completionFacts = ({doneReportedOn, verifiedOn}: FindingCompletionDates) =
 })
 
 /**
- * Returns the date from which the agency's response period runs. An amendment restarts the period if the agency had not
- * yet responded.
+ * Returns the date from which the agency's deadline to respond to a finding is counted. This is normally the date of
+ * issue. If the finding was amended before the agency responded, it is the date on which the amended finding was
+ * issued.
  */
 const issuedOn = (row: FindingComplianceData, on: string | null) =>
   row.reissuedOn !== null && (on === null || row.reissuedOn <= on) ? row.reissuedOn : row.issuedOn

@@ -86,8 +86,9 @@ async function saveAdditions(tx: Tx, {work, additions}: Items[number], hasCuts: 
   const what = `engagement.${id}`
   await truncateDepartingAuditorsSlots(tx, id, work.unitId)
   for (const slot of additions) {
-    // The proposal may shorten a slot that overlaps leave, and the user may have left that change unselected. The slot
-    // then still uses up the auditor's days in that month, so warnings about an overbooked month are accepted.
+    // `hasCuts` means that the proposal suggests shortening slots that overlap an auditor's leave. The user may have
+    // declined those changes, so the days may still be booked. Accept the 'capacity' warning about an overbooked month
+    // in that case.
     const accept: SlotWarningKind[] = hasCuts ? ['afterLastDay', 'capacity'] : ['afterLastDay']
     // Work carried over from last year is always outside its planned months.
     if (work.fiscalYear < fiscalYearOf(slot.fromDay)) accept.push('outsideMonths')

@@ -1,5 +1,5 @@
-// The schedule page's links to a proposal: one for unscheduled work, and one to reschedule after leave or an unplanned
-// audit disrupts the schedule.
+// Builds the schedule page's links that ask Mukda to propose a schedule. One link places work that is not yet
+// scheduled. The other reschedules work disrupted by leave or an unplanned audit.
 import {can} from '#core'
 import {type Day, fiscalYearEnd, formatDay} from '#thai'
 import {type PageViewerContext, withQuery} from '#web'

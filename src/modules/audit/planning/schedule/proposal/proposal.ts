@@ -10,7 +10,10 @@ export const scheduleProposalPath = `${schedulePath}/proposal`
 
 /** Work to be scheduled: an engagement, or a plan item that has no engagement yet. */
 export type SchedulableWork = {
-  /** The work's key, either `engagement.<id>` or `item.<lineageId>`. */
+  /**
+   * Identifies the work: `engagement.<id>` for an engagement, or `item.<lineageId>` for a plan item. A lineage ID stays
+   * the same across editions of the plan.
+   */
   what: string
   /** The person-days still to be scheduled. Negative if more were scheduled than planned. */
   unplaced: number
@@ -33,7 +36,10 @@ export type SchedulableWork = {
 
 export type ExistingSlot = SlotPlacement & {id: string; what: string; version: number}
 
-/** Days booked in a proposal. `id` is that of the existing slot that they come from, or null for new days. */
+/**
+ * A period of one auditor's work in a proposed schedule. `id` identifies the existing schedule slot that it is based
+ * on, and is null for newly scheduled work.
+ */
 export type ProposedScheduleBooking = SlotPlacement & {id: string | null; what: string}
 
 export type SchedulingInput<W extends SchedulableWork = SchedulableWork> = Omit<AuditorAvailability, 'slots'> & {
@@ -42,13 +48,13 @@ export type SchedulingInput<W extends SchedulableWork = SchedulableWork> = Omit<
   slots: readonly ExistingSlot[]
   /** The period to schedule, from the first date that may change to the end of the fiscal year. */
   span: DateSpan
-  /** Whether existing slots may be shortened or removed. */
+  /** Whether the proposed schedule may shorten or remove periods (slots) for which auditors are already booked. */
   isAnew: boolean
 }
 
 /**
- * An explanation in a proposal, shown with the message `proposal.reason.<kind>`. `what` is the key of other work that
- * the message mentions.
+ * Explains a choice made in an automatically proposed schedule. Its text is the message `proposal.reason.<kind>`. If
+ * the text mentions another audit, `what` is that audit's key.
  */
 export type ScheduleProposalReason = {
   kind: string

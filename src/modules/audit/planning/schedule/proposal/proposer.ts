@@ -23,9 +23,9 @@ import {
 import {findAuditorExclusion, findBestAuditorBookings, type SchedulingGoal, type SlotSearch} from './search.ts'
 
 /**
- * Returns the parts of a scheduled slot that remain after the given periods and the auditor's leave are removed. Days
- * before the proposal's start date always remain. They keep their share of the slot's person-days, minus any days of
- * leave.
+ * Removes the given periods and the auditor's leave from a scheduled slot, and returns the remaining parts. The part
+ * before the proposal's start date is always kept. It keeps a proportional number of the slot's person-days, less any
+ * days of leave.
  */
 function cutSlot(
   slot: ProposedScheduleBooking,
@@ -75,7 +75,10 @@ function findSlotObstacle(
   return lost ? {reason: {kind: 'away', officialId, values: lost}, lost} : null
 }
 
-/** The proposal under construction, with the reasons and usable days for each piece of work. */
+/**
+ * The working state while a schedule proposal is built. For each piece of audit work, `reasons` explains the
+ * scheduler's choices and `days` lists the dates that it can use.
+ */
 type Draft = {
   situation: SchedulingInput
   bookings: ProposedScheduleBooking[]
@@ -204,7 +207,10 @@ function estimateDemand(draft: Draft, works: readonly SchedulableWork[]): SlotSe
     )
 }
 
-/** Finds days for a specially ordered audit, and cuts those days from the slots that occupy them. */
+/**
+ * Makes room in the draft schedule for an audit that was specially ordered. It finds days for that audit, and takes
+ * them away from the other audits booked on those days.
+ */
 function displace(draft: Draft, search: SlotSearch): ProposedScheduleBooking[] {
   const {situation} = draft
   const attempts = displaceableRiskLevels.map((levels) => {

@@ -149,8 +149,8 @@ function fillShifts(crew: readonly Auditor[], days: readonly Day[], personDays: 
 }
 
 /**
- * Builds the cost function for a choice of days. It returns a list of costs, most important first. Of choices with
- * equal costs, the earliest wins.
+ * Builds a function that rates a candidate set of days for an audit. It returns a list of costs to minimise, most
+ * important first. If candidates have equal costs, the earliest is chosen.
  */
 function buildCostFunction({situation, work, aim}: SlotSearch, all: readonly Auditor[]) {
   const before = enclosingSpan(situation.slots.filter(({what}) => what === work.what))
@@ -166,10 +166,11 @@ function buildCostFunction({situation, work, aim}: SlotSearch, all: readonly Aud
         room += length * Math.round(spare + average)
       }
     }
-    // The duration is shortest if the whole team works together without a break.
+    // Prefer a schedule that spans fewer working days. This favours having the whole team work at the same time,
+    // without a break.
     const duration = countSpanWorkingDays(span, situation.calendar)
-    // Starting earlier than already scheduled costs the most, because the agency may have been notified of the start
-    // date.
+    // If the work is already scheduled, the first priority is not to start it earlier. The agency may already have been
+    // notified of the start date.
     if (before)
       return [
         Number(span.fromDay < before.fromDay),

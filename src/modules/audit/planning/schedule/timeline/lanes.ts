@@ -14,7 +14,10 @@ type Bar = Extent & {what: string; name: string; kind: string}
 const letterWidth = 0.92
 const gap = 0.6
 
-/** Bars of the same work share one label if they are closer than this many percent. */
+/**
+ * Bars for the same piece of work share one label if the gap between them is less than this percentage of the
+ * timeline's width.
+ */
 const sharedLabelDistance = 4
 
 export const roundPercent = (percent: number): number => Math.round(percent * 100) / 100
@@ -47,7 +50,8 @@ function listLabelPositions(group: [Bar, ...Bar[]]) {
   const room = countNonCombiningCharacters(group[0].name) * letterWidth + 2 * gap
   const host = group.find(({width, kind}) => width >= room && kind !== 'vacated')
   if (host) return [{from, to, x: host.x + gap, anchor: 'start', on: host.kind}]
-  // Uses the label style of proposed (hatched) bars, whose outline is legible on any background.
+  // If there is no room beside the bars, the label is drawn over them. It borrows the label style of `proposed`
+  // (hatched) bars, whose outline is legible on any background.
   const inside = {from, to: Math.max(to, from + room), x: from + gap, anchor: 'start', on: 'proposed'}
   const beside = [
     {from, to: to + room, x: to + gap, anchor: 'start', on: null},

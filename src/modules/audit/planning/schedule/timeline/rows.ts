@@ -24,7 +24,10 @@ export type TimelineContext = {
 /** Heights in pixels. `least` is the minimum row height, which fits a name on two lines. */
 const heights = {lane: 23, load: 20, least: 45}
 
-/** With more auditors than this, bar labels are shortened further so that they need fewer lanes. */
+/**
+ * If the timeline shows more auditors than this, the audit titles on its bars are cut shorter. More bars then fit side
+ * by side instead of being stacked.
+ */
 const fewAuditors = 6
 
 function createBarBuilder({read, auditors, entries, axis, view, reader: {ability, today, lang, t}}: TimelineContext) {
