@@ -123,6 +123,6 @@ test('on Windows the key file is reported as not checked', async (t) => {
   const check = await checkNamed(deps, 'secret').finally(() =>
     Object.defineProperty(process, 'platform', {value: platform}),
   )
-  t.regex(check.message, /^Not checked/)
+  t.regex(check.message, /^This check is not available on Windows/)
   t.like(check, {ok: true, caveat: 'unchecked'})
 })
