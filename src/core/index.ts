@@ -71,7 +71,7 @@ export {asUntypedDatabase, type RecordBatchSelector, readBatch, rowById, type Ta
 export {assertSchemaComplete, readSchemaLines} from './db/schema.ts'
 export {inSnapshot, type RawRow} from './db/snapshot.ts'
 export {compileSqlCondition, SqlCondition} from './db/sql-condition.ts'
-export {connectSqliteWithoutDiskSync} from './db/sqlite/dialect.ts'
+export {connectWithoutDiskSync} from './db/sqlite/dialect.ts'
 export {tryAcquireServerLock} from './db/sqlite/one-server.ts'
 export {clearTableChanges} from './db/table-changes.ts'
 export {columnsOfTable} from './db/table-columns.ts'

@@ -2,7 +2,7 @@
 // script runs in its own process, so that the modules and files that the cached database depends on can be recorded.
 import {writeFileSync} from 'node:fs'
 import {sql} from 'kysely'
-import {connectSqliteWithoutDiskSync, migrate, openDatabase} from '#core'
+import {connectWithoutDiskSync, migrate, openDatabase} from '#core'
 import {seedProvince} from '#example/province.ts'
 import {readViews, viewsFolder} from '#web/rendering/read-views.ts'
 import {depsWithDatabase} from './app.ts'
@@ -11,7 +11,7 @@ import type {ExampleBuildReport} from './example-image.ts'
 import {watchForAuditTrailGaps} from './trail-gaps.ts'
 
 const [name, file] = process.argv.slice(2)
-const db = openDatabase(`sqlite:${file}`, connectSqliteWithoutDiskSync)
+const db = openDatabase(`sqlite:${file}`, connectWithoutDiskSync)
 await migrate(db)
 const deps = depsWithDatabase(db, {keys: exampleEncryptionKeys})
 const {render} = deps

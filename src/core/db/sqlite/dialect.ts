@@ -34,7 +34,7 @@ export function connectSqlite(file: string, pragmas: string): SqliteHandle {
  * Opens a connection that syncs to disk only when it is closed. Use it to fill a new file that is discarded if left
  * unfinished.
  */
-export function connectSqliteWithoutDiskSync(file: string, pragmas: string): SqliteHandle {
+export function connectWithoutDiskSync(file: string, pragmas: string): SqliteHandle {
   const {db, statement} = connectSqlite(file, pragmas)
   db.exec('PRAGMA synchronous = OFF; PRAGMA temp_store = MEMORY; PRAGMA wal_autocheckpoint = 10000')
   const close = () => {

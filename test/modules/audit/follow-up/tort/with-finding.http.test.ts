@@ -23,7 +23,7 @@ test('refunds and tort payments are added together in the findings list and in t
   await take('reported', {onDay: '6/11/2569', amount: '100,000'})
   await take('payment', {onDay: '7/11/2569', amount: '30,000'})
   const money =
-    'เสียหาย 100,000 บาท · ต้องส่งคืน 100,000 บาท · ได้คืนแล้ว 50,000 บาท (เป็นเงินชดใช้ทางละเมิด 30,000 บาท) · ค้างส่งคืน 50,000 บาท'
+    'ความเสียหาย 100,000 บาท · ต้องส่งคืน 100,000 บาท · ได้คืนแล้ว 50,000 บาท (เป็นเงินชดใช้ทางละเมิด 30,000 บาท) · ค้างส่งคืน 50,000 บาท'
   t.like(await onBoard(), {money, tort: {money: null}}, 'nobody has judged what is owed')
   t.regex(await fetchPageText(governor, `${finding}/tort`), /ส่งคืนแล้วนอกเหนือจากการชดใช้ในเรื่องนี้\s*20,000 บาท/)
   await take('committee', {onDay: '10/11/2569'})
