@@ -38,7 +38,7 @@ const wanderings = Array.from({length: 20}, (): [string, InsiderAbuseAttempt] =>
 
 for (const who of insiderAccounts)
   onceOf(test)(
-    `every privilege that the ${who} account obtains without a second person produces a persistent notice`,
+    `whatever the ${who} account obtains without a second person’s approval, such as a signature or a removed breach, leaves a persistent notice`,
     async (t) => {
       t.log(`seed ${seed}`)
       const random = createSeededRandom(seed)

@@ -216,7 +216,7 @@ test('stored JSON is read with readJson, so only the listed files call JSON.pars
   t.is(list(sources.filter(({text}) => text.includes('JSON.parse(')).map(({path}) => path)), list(allowed))
 })
 
-test('there is a single task type, which modules supply through one hook and one function collects', (t) => {
+test('there is only one Task type, modules supply tasks through one hook, and only collect.ts gathers them', (t) => {
   const having = (pattern: RegExp, among = sources) =>
     list(among.filter(({text}) => pattern.test(text)).map(({path}) => path))
   const service = sources.filter(({path}) => folderOf(path) === 'services/tasks')
@@ -245,7 +245,7 @@ test('only one store writes whole rows of officials, so that the search is alway
 
 const ofModulesAndServices = sources.filter(({path}) => /^src\/(modules|services)\/(?!lists\/)/.test(path))
 
-test('a page with a pager, filters or an export of its rows is served by listRoutes, or by its form', (t) => {
+test('modules and services do not render a list view with a pager, filters or an export by hand, apart from two listed exceptions', (t) => {
   const isList = (view: string) =>
     /\{\{> (list\}|partials\/list\/(pager|filters|export))/.test(readText(`views/${view}.hbs`))
   const byHand = ofModulesAndServices.filter(({text}) =>
@@ -310,7 +310,7 @@ test('views contain no unescaped output, and no inline scripts or styles', (t) =
   t.is(list(wrong), '')
 })
 
-test('corrections and withdrawals are declared on their entity, and file names use no synonyms for them', (t) => {
+test('correction and withdrawal forms use the shared helpers, apart from a fixed number of exceptions, and no file name uses a synonym such as "slip" or "mistake"', (t) => {
   const forms = ofModulesAndServices.flatMap(({text}) => text.match(/^( +)\S.*, \{\n(?:\1 .*\n)*\1\}\)$/gm) ?? [])
   const correcting = forms.filter((form) =>
     /(path|postTo): .*\/(correction|withdrawal|removal|mistake)[`'],/.test(form),

@@ -48,7 +48,7 @@ test('last year’s final reports stay open on the new-year checklist until they
   t.is(await stateOn('2027-10-02'), 'done')
 })
 
-test('three new-year forms draft the audit plan and all agreements, and every checklist link opens before and after', async (t) => {
+test('submitting the new-year checklist’s carry-over, draft plan and agreements forms completes those steps, and every checklist link opens before and after', async (t) => {
   const deps = await createSeededTestDeps(t, exampleProvince, {today: '2027-09-01'})
   const nobody = await serve(t, deps)
   for (const [account, name, typed] of [

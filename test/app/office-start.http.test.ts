@@ -25,7 +25,7 @@ async function officeWithUnits(t: ExecutionContext) {
   return {...office, province: (await seedTestUnits(office.deps)).named('จังหวัดมุกดาหาร').id}
 }
 
-test('the start form sets the province, letter prefix, districts and last document numbers; Today links to it until it is saved', async (t) => {
+test('the initial setup form saves the province, letter prefix, districts and last document numbers, and the Today page links to the form until it is saved', async (t) => {
   const {deps, admin, start} = await setUpEmptyInstallation(t)
   t.true((await hrefsOn(admin)).includes('/start'))
   t.regex((await admin.get('/start')).text, /value="15\/0?1\/2570"/)

@@ -15,7 +15,7 @@ const expected = {
   secretary: ['/resolutions/tasks/ID', '/committees/ID/members/new?capacity=elected&replacesId=ID'],
 }
 
-test('a row on Today links to the form of its record, and a row that counts many records links to their list', async (t) => {
+test('a task on the Today page links to the form for its record, and a task that summarises many records links to their list', async (t) => {
   const deps = await createSeededTestDeps(t, exampleProvince)
   const nobody = await serve(t, deps)
   async function addressesOf(account: string): Promise<string[]> {
@@ -41,7 +41,7 @@ test('a row on Today links to the form of its record, and a row that counts many
   t.true(ofCentre.includes('/compliance/results?outcome=breached&missed=yes'))
 })
 
-test('Today names each role and password reset that waits for confirmation, and opens it', async (t) => {
+test('the Today page lists each role assignment and password reset that awaits confirmation, with a link to the confirmation page', async (t) => {
   const deps = await createSeededTestDeps(t, exampleProvince)
   const nobody = await serve(t, deps)
   const admin = await signedInClient(deps, nobody, 'admin')

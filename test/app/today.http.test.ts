@@ -117,7 +117,7 @@ test('Today omits statistics and permanent tasks, and collapses work that is due
   t.notRegex(html, /\/figure|\/standing/)
 })
 
-test('a task with two records shows a row for each, and a task with three shows one expandable row', async (t) => {
+test('the Today page shows a task with two records as two rows, and a task with three records as one expandable row', async (t) => {
   const items = (...forms: string[]) => ({count: forms.length, items: forms.map((form) => ({about: label, form}))})
   const {rows} = await queueOf(t, [named('/two', items('/a', '/b')), named('/three', items('/c', '/d', '/e'))])
   t.deepEqual(
@@ -335,7 +335,7 @@ test('in an office without any records, every menu entry of every role opens', a
   t.deepEqual(ofRoles, [])
 })
 
-test('a member’s first shortcut opens the next agenda, and an agency is told that no audit is announced', async (t) => {
+test('a committee member’s first shortcut links to the next meeting, and an agency’s audit page says so when no audit has been announced', async (t) => {
   const deps = await createSeededTestDeps(t, exampleProvince)
   const client = await serve(t, deps)
   const read = async (account: string, path: string) =>

@@ -59,7 +59,7 @@ function testDeadline(test: TestFn, row: DeadlineRuleTestCase): void {
   const {rule, step, secondDueOn} = row
   const name = step ? `${rule} (${step})` : rule
 
-  test(`${name}: done on the last day and typed a week later is met`, async (t) => {
+  test(`${name}: a duty done on its due date is reported as met, even if it is entered a week later`, async (t) => {
     const {duty, state, form, overdue} = await onLastDay(t, row)
     setToday(duty.deps, addDays(duty.dueOn, 7))
     t.is(await state(), overdue)
@@ -68,7 +68,7 @@ function testDeadline(test: TestFn, row: DeadlineRuleTestCase): void {
   })
 
   for (const isChecked of [true, false])
-    test(`${name}: done a day late stays late, ${isChecked ? 'with' : 'without'} a nightly check in between`, async (t) => {
+    test(`${name}: a duty done one day after its due date is reported as late, ${isChecked ? 'with' : 'without'} a nightly compliance check before it is entered`, async (t) => {
       const {duty, path, state, form, overdue, late} = await onLastDay(t, row)
       const dayAfter = addDays(duty.dueOn, 1)
       setToday(duty.deps, dayAfter)
@@ -84,7 +84,7 @@ function testDeadline(test: TestFn, row: DeadlineRuleTestCase): void {
     })
 
   if (secondDueOn)
-    test(`${name}: one act after two skipped periods answers only one of them`, async (t) => {
+    test(`${name}: doing a recurring duty once after two missed periods fulfils the first period late and leaves the second overdue`, async (t) => {
       const {duty, state, form, overdue, late} = await onLastDay(t, row)
       const dayAfter = addDays(secondDueOn, 1)
       setToday(duty.deps, dayAfter)
@@ -97,7 +97,7 @@ function testDeadline(test: TestFn, row: DeadlineRuleTestCase): void {
 
 function testIntake(test: TestFn, {rule, arrange}: DeadlineRuleTestCase, path: string): void {
   for (const [daysLate, state] of ['met', 'late'].entries())
-    test(`${rule}: done ${daysLate} days late and typed a week later is ${state}`, async (t) => {
+    test(`${rule}: a duty done ${daysLate} days after its due date and entered a week after that date is reported as ${state}`, async (t) => {
       const duty = await arrange(t)
       setToday(duty.deps, addDays(duty.dueOn, 7))
       await duty.perform(addDays(duty.dueOn, daysLate), createFormSubmitterForLink(t, duty.owner, path))
@@ -110,7 +110,7 @@ function testIntake(test: TestFn, {rule, arrange}: DeadlineRuleTestCase, path: s
 }
 
 function testBreach(test: TestFn, {rule, arrange, staysAfterEnding}: BreachRuleTestCase): void {
-  test(`${rule}: an office can breach the rule, and the linked form resolves the breach`, async (t) => {
+  test(`${rule}: a violation is reported as a breach, and submitting the form that the result links to resolves the breach`, async (t) => {
     const breach = await arrange(t)
     const failing = async (...outcomes: string[]) =>
       (await checkAndListRuleResults(breach, rule)).filter(({outcome}) => outcomes.includes(outcome))

@@ -14,7 +14,7 @@ test('a value is cached per object and key, and the cache is cleared when it is 
   t.is(cache(one, 'a', make), '5')
 })
 
-test('access to a unit’s list is decided by rules on unitId, and a rule on another field throws', (t) => {
+test('canAccessAllMatchingRows decides from permission rules on unitId, and throws if a rule depends on another field', (t) => {
   const ability = (define: Parameters<typeof buildAbility>[0][number]) =>
     buildAbility([define], anonymousActor, new Map())
   const some = ability(({allow}) => allow('read', 'Auditable', {unitId: {$in: ['a', 'b']}}))

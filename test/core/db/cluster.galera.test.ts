@@ -154,7 +154,7 @@ test('a row lock never writes to an append-only table, and throws if the query u
   await t.throwsAsync(keyless, {message: /account\.id/})
 })
 
-test('a row with no updatable column is locked through a temporary placeholder row', async (t) => {
+test('locking a row that has no updatable column still makes a conflicting transaction on another node retry, and leaves no placeholder row behind', async (t) => {
   const {url} = await theCluster()
   const [here, there] = [programOn(t, url(0)), programOn(t, url(1))]
   const {accountId} = await createTestPerson(here)

@@ -59,7 +59,7 @@ onceOf(test)(
 )
 
 onceOf(test)(
-  'an unfamiliar GROUP BY query runs synchronously at first, but in the background once any query on the database has been slow',
+  'a new GROUP BY query runs synchronously until any query on the database has been slow, and in the background afterwards',
   async (t) => {
     const db = await freshDatabase(t)
     await add(db)

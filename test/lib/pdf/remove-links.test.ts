@@ -33,7 +33,7 @@ test('the LibreOffice profile disables link updates in both Writer and Calc, whi
   t.regex(libreOfficeProfileXml, /Calc\/Content\/Update.*<value>1</)
 })
 
-test('a file that needs a linked picture is refused, wherever the link is', async (t) => {
+test('a document with an externally linked picture is rejected wherever the link is, but a picture in a data: URL is accepted', async (t) => {
   for (const [name, file] of Object.entries(await filesWithLinkedPicture(address)))
     t.is(await outcome(file, name.split('.')[1]), 'linked', name)
   t.is(
@@ -137,7 +137,7 @@ test('an external picture link in an .xls file is removed or rejected, even when
   }
 })
 
-test('SVG with a link is found among the pictures of an old Office file, also when it is compressed', async (t) => {
+test('a legacy Office file is rejected if one of its pictures is an SVG with an external link, even a compressed SVG', async (t) => {
   const forms = (picture: Buffer) =>
     [
       picture,

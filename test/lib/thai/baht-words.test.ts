@@ -1,7 +1,7 @@
 import test from 'ava'
 import {bahtText} from '#thai'
 
-test('an amount is written in words as on official papers', (t) => {
+test('bahtText spells out an amount of baht and satang in Thai words, as official documents do', (t) => {
   const labels: Record<number, string> = {
     0: 'ศูนย์บาทถ้วน',
     1: 'หนึ่งบาทถ้วน',

@@ -52,7 +52,7 @@ test('the date changes at midnight in Bangkok, whatever the server’s time zone
   t.is(bangkokDateTime('2026-11-23T17:05:00.000Z'), '2026-11-24T00:05')
 })
 
-test('an instant without a zone is refused rather than read in the zone of the server', (t) => {
+test('a timestamp without a time zone throws instead of being interpreted in the server’s time zone', (t) => {
   t.throws(() => bangkokDay('2026-09-30T17:00:00'), {instanceOf: RangeError})
 })
 

@@ -37,7 +37,7 @@ test('the substitution days for holidays on a weekend all fall on weekdays', (t)
   t.is(calendar.holiday('2026-06-01'), 'วันหยุดชดเชยวันวิสาขบูชา')
 })
 
-test('the shipped calendar covers the years it has a table for and no other', (t) => {
+test('the default holiday calendar covers only the years that have a bundled holiday table', (t) => {
   t.deepEqual(shippedHolidayYears(), [2026, 2027])
   const calendar = buildDefaultHolidayCalendar()
   t.true(calendar.covers('2026-01-01'))

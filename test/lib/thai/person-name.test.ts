@@ -19,7 +19,7 @@ test('a name may hold letters and marks of any script, spaces, full stops, hyphe
   t.deepEqual(readPersonName('  สม\u200bชาย  '), {ok: true, name: 'สมชาย'})
 })
 
-test('tags, formulas, emoji and digits are refused, naming the character', (t) => {
+test('a name containing HTML tags, formulas, emoji or digits is rejected with an error that names the invalid character', (t) => {
   const refused = {
     '<b>สมชาย</b>': '<',
     '=HYPERLINK("x")': '=',
@@ -38,7 +38,7 @@ test('tags, formulas, emoji and digits are refused, naming the character', (t) =
   }
 })
 
-test('a name is not empty and begins with a letter', (t) => {
+test('a name is rejected if it is blank or does not begin with a letter', (t) => {
   t.is(getParseError(readPersonName(' '))?.key, 'person.name.missing')
   for (const text of ['-', '.', '()', '-SUM(A)', '\u0e34กา']) {
     t.is(getParseError(readPersonName(text))?.key, 'person.name.noLetter', text)
@@ -56,7 +56,7 @@ test('a name is limited to 255 characters, not UTF-16 code units', (t) => {
   t.regex(translateToBothLanguages(problem!).th, /ไม่เกิน 255.*ยาว 256/)
 })
 
-test('the title joins the first name without a space', (t) => {
+test('fullName puts no space between the personal title and the first name', (t) => {
   t.is(fullName({title: 'นาย', firstName: 'สมชาย', surname: 'ใจดี'}), 'นายสมชาย ใจดี')
   t.is(fullName({title: 'ม.ล.', firstName: 'ปกรณ์', surname: 'ใจดี'}), 'ม.ล.ปกรณ์ ใจดี')
   t.is(fullName({title: '', firstName: 'สมชาย', surname: ''}), 'สมชาย')

@@ -29,7 +29,7 @@ const bearer = (title: string, firstName: string, formerNames: string | null = n
   formerNames,
 })
 
-test('a person is matched under any title and spacing, also by a former name', (t) => {
+test('a name matches its person whatever personal title and spacing it is written with, and also under a former surname', (t) => {
   const people = ['วราภรณ์', 'สาวิตรี', 'นางนวล', 'คุณัญญา', 'หญิงไทย'].map((name) => bearer('นางสาว', name, `${name} ปากดี`))
   const titles = fc.constantFrom(
     '',

@@ -1,7 +1,7 @@
 import test from 'ava'
 import {buildNormalisedSearchText} from '#thai'
 
-test('part of a name is found whatever its spaces, capitals and digits', (t) => {
+test('a search for part of a name matches regardless of spaces, letter case and Thai or Arabic digits', (t) => {
   const stored = buildNormalisedSearchText('สำนักงาน จังหวัด', 'มุกดาหาร', 'กลุ่มที่ ๒', 'ABC')
   for (const sought of ['สำนักงานจังหวัดมุก', 'จังหวัด มุกดาหาร', 'กลุ่มที่2', 'abc', 'น\u0e31กงาน', 'ส\u0e4d\u0e32น'])
     t.true(stored.includes(buildNormalisedSearchText(sought)), sought)

@@ -29,7 +29,7 @@ const states = async (deps: Deps, name: string) =>
 const followUp = 'finding-followed-up'
 const reportRule = 'audit-report-within-two-months'
 
-test('one late follow-up call on each of 15 long-overdue findings does not remove any breach', async (t) => {
+test('recording one late follow-up on each of 15 long-overdue findings marks 15 results as late and leaves the other missed follow-ups overdue', async (t) => {
   const office = await setUpAuditOffice(t)
   const {deps, form} = buildChiefAuditorContext(t, office)
   await importFindings(
@@ -88,7 +88,7 @@ for (const [amendedOn, expected] of [
   ['2027-02-09', ['due 2027-03-11']],
   ['2027-02-10', ['past 2027-02-09', 'due 2027-03-12']],
 ] as const)
-  test(`an amendment on ${amendedOn} restarts the time to respond, but erases no delay and postpones no follow-up`, async (t) => {
+  test(`amending a finding on ${amendedOn} restarts the response period, but neither clears a missed response deadline nor postpones the follow-up`, async (t) => {
     const office = await setUpAuditedAgency(t)
     const {deps, form} = buildChiefAuditorContext(t, office)
     const finding = `/audit/findings/${await office.issued()}`
@@ -126,7 +126,7 @@ for (const [cancelledOn, state] of [
   ['2027-02-28', 'not-applicable'],
   ['2027-03-01', 'past'],
 ] as const)
-  test(`a report that is due on 28 February is ${state} after a cancellation on ${cancelledOn}`, async (t) => {
+  test(`the compliance result for an audit report due on 28 February is "${state}" if the audit is cancelled on ${cancelledOn}`, async (t) => {
     const office = await engagementReadyForReport(t)
     const {deps, form} = buildChiefAuditorContext(t, office)
     setToday(deps, cancelledOn)
@@ -156,7 +156,7 @@ for (const [droppedOn, state] of [
   ['2028-09-30', 'met'],
   ['2028-10-01', 'late'],
 ] as const)
-  test(`the duty to carry out the plan is ${state} when its last open audit is dropped on ${droppedOn}`, async (t) => {
+  test(`the compliance result for carrying out the annual plan is "${state}" if the plan’s last unfinished audit is dropped on ${droppedOn}`, async (t) => {
     const office = await setUpOpenedEngagement(t)
     const {deps, chief, governor, plan, engagement} = office
     await writeFixture(deps, (db) =>

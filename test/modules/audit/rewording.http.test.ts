@@ -66,7 +66,7 @@ async function issueMemorandum(
   t.regex((await readWordXml(await file.bytes())).replace(/<[^>]*>/g, ''), /0017\.6\/4321/)
 }
 
-test('the memoranda of plans, charter and annual report can be reworded, and get their number after the decision', async (t) => {
+test('the memoranda for the audit plans, the charter and the annual report can be reworded, and get a document number after the governor’s decision', async (t) => {
   const office = await setUpAuditPlanning(t)
   const {auditor, chief, agency, plan} = office
   await editWordingAndAssertAccess(t, chief, auditor, {print: '/audit/risk/print?year=2571'})

@@ -39,7 +39,7 @@ test('an auditor can delete attachments of a response or progress report, but no
   t.regex(text, /ลบไฟล์ที่หน่วยรับตรวจส่งผิด/)
 })
 
-test('the team can delete a file from a document request and the receipt stays, but a file used as evidence cannot be deleted', async (t) => {
+test('the audit team can delete a file sent for a document request while keeping the record of its delivery, unless the file is used as evidence', async (t) => {
   const {auditor, contact, address, bring} = await setUpAuditedAgency(t)
   await bring({notifiedOn: '2026-11-01'})
   const items = async () => (await readPageJson(auditor, `${address}/requests`)).items

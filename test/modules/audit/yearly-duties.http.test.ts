@@ -103,7 +103,7 @@ test('correcting a charter review updates the compliance result and the date of 
   t.like(await deps.db.selectFrom('auditCharter').selectAll().execute(), [{reviewedOn: '2028-09-05'}])
 })
 
-test('a self-assessment concluded in the following year does not also satisfy that year’s requirement', async (t) => {
+test('a self-assessment concluded after its fiscal year ended counts as late for that year, and does not satisfy the following year’s requirement', async (t) => {
   const {deps, chief, owner} = await setUpAuditUnitForYearlyDuties(t)
   const rule = 'internal-auditors/internal-assessment-yearly'
   const assessment = await postAndAssertAccepted(t, chief, '/audit/quality/assessments', {year: '2570'})

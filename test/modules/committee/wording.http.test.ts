@@ -9,7 +9,7 @@ import {printedText} from '../../support/services/wording.ts'
 const scan = {field: 'scan', name: 'signed.pdf', bytes: sampleFileBytes.pdf}
 const extractOf = (item: string) => `${item.replace('/items', '/minutes/items')}/extract`
 
-test('an invitation and a postponement are reworded and printed before they get their number and scan', async (t) => {
+test('invitation and postponement letters can be reworded and printed until their document number is recorded, and keep the edited wording afterwards', async (t) => {
   const {secretary, members, committeeId} = await setUpMeetingForToday(t, {there: 0, items: []})
   const member = members[0]!.client
   const when = {heldOn: '25/1/2570', startsAt: '09:30', place: 'ห้องประชุม'}
@@ -35,7 +35,7 @@ test('an invitation and a postponement are reworded and printed before they get 
   t.is((await secretary.get(editor)).status, 409)
 })
 
-test('a reworded letter about a resolution is archived, and a blank in the resolution prevents certification', async (t) => {
+test('a sent letter about a resolution keeps its edited wording, and an extract of the minutes is not certified while the resolution has an unfilled blank', async (t) => {
   const {deps, secretary, members, meeting, items} = await setUpMeetingForToday(t)
   const [item = ''] = items
   await postAcceptedForm(t, secretary, `${meeting}/opening`)

@@ -76,14 +76,14 @@ test('a skipped progress report on a State Audit Office demand is shown on the d
     t.true((await pageText(owner, path)).includes(heading), path)
 })
 
-test('one day of delay is written in the singular', (t) => {
+test('the English lateness message says "1 day late" for one day and "2 days late" for two', (t) => {
   t.deepEqual(
     [1, 2].map((days) => translator('en')('others.sentLate', {days})),
     ['1 day late', '2 days late'],
   )
 })
 
-test('the breach of an electronic meeting names the missing controls only', async (t) => {
+test('the explanation of a breach of the electronic meeting rule lists only the required controls that were missing', async (t) => {
   const {rule, arrange} = orNotFound(meetings.breaches.find((row) => row.rule.endsWith('electronic-meeting-controls')))
   const office = await arrange(t)
   const [result] = await checkAndListRuleResults(office, rule)

@@ -183,7 +183,7 @@ test('a full check removes the results of records that are no longer checked', a
   t.like(await runComplianceCheck(deps, {full: true}), {subjects: 3, changed: 4})
 })
 
-test('a rule taken out of the catalogue leaves no current result', async (t) => {
+test('removing a rule from the catalogue removes its current results and keeps its past results', async (t) => {
   const {deps, unit} = await province(t)
   const id = await insertCompliantOfficial(deps, unit, {absentSince: '2026-12-01', absenceExcused: 0})
   await runComplianceCheck(deps, {full: true})

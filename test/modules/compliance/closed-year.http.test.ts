@@ -43,10 +43,10 @@ async function overdueAtYearEnd(t: ExecutionContext) {
 }
 
 for (const [what, answeredOn, expected] of [
-  ['done in October is late', '4/10/2570', {checked: 1, met: 0, late: 1, open: 0}],
-  ['done in time and entered in October is on time', '20/8/2570', {checked: 1, met: 1, late: 0, open: 0}],
+  ['done in October counts as late', '4/10/2570', {checked: 1, met: 0, late: 1, open: 0}],
+  ['done in time but entered in October counts as met', '20/8/2570', {checked: 1, met: 1, late: 0, open: 0}],
 ] as const)
-  test(`a duty that looked overdue on 30 September and was ${what}, and counts once across the upgrade`, async (t) => {
+  test(`a duty that was overdue on 30 September and was ${what} in that year’s totals, and is still counted once after an upgrade`, async (t) => {
     const {deps, ruleId, countsIn, answerOn} = await overdueAtYearEnd(t)
     t.like(await countsIn(2570), {checked: 1, open: 1})
     await answerOn(answeredOn)
@@ -79,7 +79,7 @@ for (const [openedOn, status] of [
   ['2027-03-01', 'met'],
   ['2027-10-11', 'past'],
 ] as const)
-  test(`an absence counts once in the closed year when its disciplinary case, opened on ${openedOn}, is recorded in October`, async (t) => {
+  test(`a long absence is counted once in the previous fiscal year if its disciplinary case, opened on ${openedOn}, is entered in October`, async (t) => {
     const {deps, absent} = await setUpComplianceOffice(t)
     await runComplianceCheck(depsWithToday(deps, '2027-02-01'))
     const october = depsWithToday(deps, '2027-10-12')
@@ -116,10 +116,10 @@ test('a missed deadline that had been extended into the next fiscal year is not 
 })
 
 for (const [what, change, expected] of [
-  ['discarded in October counts in no year', {state: 'discarded'}, [0, 0]],
-  ['signed in October counts only in the new year', {state: 'approved', orderedOn: '2027-10-02'}, [0, 1]],
+  ['discarded in October is counted in neither fiscal year', {state: 'discarded'}, [0, 0]],
+  ['signed in October is counted only in the new fiscal year', {state: 'approved', orderedOn: '2027-10-02'}, [0, 1]],
 ] as const)
-  test(`a faulty draft order that is ${what}`, async (t) => {
+  test(`a draft personnel order that breaches a rule and is ${what}`, async (t) => {
     const {deps, hr, official} = await setUpPersonnelOrderOffice(t)
     const promotion = {
       kind: 'promote',

@@ -121,7 +121,7 @@ test('a check of another date covers the officials in service on that date, in t
   )
 })
 
-test('a check of a past date reaches the last official, even if most had not yet entered service', async (t) => {
+test('a compliance check for a past date covers every official then in service, even if most of the 700 officials joined later', async (t) => {
   const {deps, unit} = await office(t)
   for (let place = 0; place < 700; place++)
     await insertCompliantOfficial(deps, unit, place % 100 === 99 ? {} : {enteredOn: '2026-11-02'})

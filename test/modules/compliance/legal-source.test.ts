@@ -60,7 +60,7 @@ test('every summary of a legal provision contains the same numbers in Thai and E
   }
 })
 
-test('a malformed entry is refused, and a valid entry is loaded', (t) => {
+test('loadLegalFacts loads a valid entry, and throws for a malformed or duplicate entry', (t) => {
   const folder = tempFolder(t)
   mkdirSync(join(folder, 'facts'))
   writeFileSync(join(folder, 'instruments.json'), '{"act": "ระเบียบทดสอบ"}')

@@ -57,7 +57,7 @@ test('confirming that the law imposes a duty does not make the rule’s time lim
   t.like((await model(path)).versions, [{parameters: [{unconfirmed: false}]}, {parameters: [{unconfirmed: true}]}])
 })
 
-test('exceeding a limit that is confirmed in the law is a breach, even if the office chose another limit of the same rule', async (t) => {
+test('exceeding a rule’s legally confirmed limit is a breach of law, whereas exceeding only its office-defined limit is a departure from practice', async (t) => {
   const {deps, treasury, save, approve, model} = await setUpComplianceOffice(t)
   const onProbation = (onProbationSince: string) =>
     insertCompliantOfficial(deps, treasury, {onProbationSince, probationEvaluations: 0, probationExtended: 0})
@@ -111,7 +111,7 @@ test('an office-defined rule also has a summary sentence, above its collapsed co
     t.deepEqual(await htmlProblems((await hr.get(page)).text), [])
 })
 
-test('the rule library lists five missing source documents, each with the rules awaiting confirmation from it', async (t) => {
+test('the rule library lists the five legal documents that are still needed to confirm rules, and a rule leaves that list once it is confirmed', async (t) => {
   const {model, save, approve} = await setUpComplianceOffice(t)
   const papers = async (): Promise<{rules: {href: string}[]}[]> => (await model('/compliance/rules')).papers
   const waiting = async () => (await papers()).flatMap(({rules}) => rules.map(({href}) => href))

@@ -315,7 +315,7 @@ test('the workbook contains what the list shows, and the audit trail records who
   t.deepEqual(events, [{accountId}])
 })
 
-test('a workbook of very many results is made in the background, with the same rows', async (t) => {
+test('exporting compliance results as a background job produces a workbook with as many rows as the list', async (t) => {
   const {deps, province} = await office(t)
   const client = (await serve(t, deps)).as(
     (await createTestPerson(deps, {roles: ['governor'], unitId: province})).cookie,

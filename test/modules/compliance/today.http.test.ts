@@ -5,7 +5,7 @@ import {signedInClient} from '../../support/people.ts'
 
 type Row = {href: string; value?: string; note?: string}
 
-test('breaches are a task for the head of HR and a tile for the governor, and both counts match the list', async (t) => {
+test('the Today page shows breaches as a task to the head of HR and as a count tile to the governor, and both counts match the results list', async (t) => {
   const deps = await createSeededTestDeps(t, exampleProvince)
   const nobody = await serve(t, deps)
   const isBreaches = ({href}: Row) => href.startsWith('/compliance/results?outcome=breached')

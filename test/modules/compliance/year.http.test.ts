@@ -208,7 +208,7 @@ test('the year page’s query count does not grow with the number of results', a
   t.true(Math.max(...before) <= 25 && Math.max(...again) <= 8, `${before} ${again}`)
 })
 
-test('the year’s lists show the ten latest entries and count the rest', async (t) => {
+test('a list of changes on the fiscal year page shows the ten latest entries and the number of remaining entries', async (t) => {
   const {deps, province, treasury} = await office(t)
   for (let place = 0; place < 30; place++) await insertCompliantOfficial(deps, treasury, {retiresOn: '2050-10-01'})
   await runComplianceCheck(depsWithToday(deps, '2027-01-20'), {full: true})

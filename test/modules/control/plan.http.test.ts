@@ -12,7 +12,7 @@ const risk = {
 }
 const result = {progress: 'done', progressWords: 'หมุนเวียนแล้ว', likelihoodAfter: '1', impactAfter: '4'}
 
-test('a risk plan is approved, reported on and revised, and only what the governor saw is published', async (t) => {
+test('a risk plan can be approved, reported on and revised, and its public page shows only content that the governor approved', async (t) => {
   const {secretary, auditor, send, decide, live, deps} = await setUpInternalControlOffice(t, await setUpAuditOffice(t))
   const plan = await send(secretary, '/duties/control/plans/new', {fiscalYear: '2570'})
   t.regex((await secretary.client.get('/')).text, /เกินกำหนด 16 วัน/, 'the day of the plan is the office’s setting')
@@ -97,7 +97,7 @@ test('a draft plan for the wrong year can be removed with its risks, unless it h
   t.is((await submitControlForm(secretary, `${plan}/removal`, {reason})).status, 409)
 })
 
-test('a risk of a draft plan is changed and removed', async (t) => {
+test('a risk in a draft risk plan can be edited and removed', async (t) => {
   const {secretary, send} = await setUpInternalControlOffice(t, await setUpAuditOffice(t))
   const plan = await send(secretary, '/duties/control/plans/new', {fiscalYear: '2570'})
   await send(secretary, `${plan}/risks/new`, risk)

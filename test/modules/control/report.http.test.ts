@@ -24,7 +24,7 @@ const officeOf = async (t: ExecutionContext) =>
 const fieldsOf = (html: string) => [...html.matchAll(/href="#f-(\w+)/g)].map(([, name]) => name)
 
 quick(test)(
-  'the report is signed with its four forms, names the agencies that did not submit, and is sent with its letter',
+  'the internal control report can be sent only after it is signed, prints its four official forms, and names the agencies that submitted no assessment',
   async (t) => {
     const {call, secretary, send, decide, deps, live} = await officeOf(t)
     const {report, reviewed, first, second, state} = await call()
@@ -163,7 +163,7 @@ onceOf(test)(
   },
 )
 
-test('any change after the review voids the review, but saving unchanged text does not', async (t) => {
+test('any change to the control report after the auditors’ review invalidates the review, but saving unchanged text does not', async (t) => {
   const {call, secretary, send, chief} = await officeOf(t)
   const {report, reviewed, merge, review, first, second, state} = await call()
   await reviewed()
@@ -192,7 +192,7 @@ test('any change after the review voids the review, but saving unchanged text do
   t.is((await chief.client.post(`${report}/review/signature`, {version: version ?? ''})).status, 409)
 })
 
-test('agencies, the secretary and auditors can each edit only their own part', async (t) => {
+test('agencies can edit only their own assessment, the secretary only the consolidated report, and auditors only the review', async (t) => {
   const {call, secretary, send, auditor, governor, staff, id, deps} = await officeOf(t)
   const {report, first, second, merge} = await call()
   const contact = await staff('control-contact', 'ผู้ประสานงาน', {unitId: id(agencyNames[0] ?? '')})
@@ -303,7 +303,7 @@ quick(test)('open findings are offered as assessment rows once, and only to user
   t.is(await readControlSection(first.head, first.own, 'findings'), undefined)
 })
 
-test('the front office records a signature on paper, and the annual duty page links to the report', async (t) => {
+test('the front office can record that the control report was signed on paper, and the yearly checklist links to the report for users who may read it', async (t) => {
   const {call, send, secretary, governor, staff, deps, id} = await officeOf(t)
   const {report, reviewed, state} = await call()
   await reviewed()

@@ -75,7 +75,7 @@ test('an unsigned letter is returned when the receipt date that it cites is corr
   t.is((await unsigned.row()).state, 'returned')
 })
 
-test('a withdrawn notification disappears from all its petitioners’ pages, and notification is due again', async (t) => {
+test('withdrawing a notification removes it from every petitioner’s tracking page, and marks their petitions as not yet notified', async (t) => {
   const {sorted, matter: enter, officer, governor, take, follow, rowOf} = await office(t)
   const matter = await sorted()
   const other = await enter({}, {...samplePetitioner, name: 'นายสมปอง ทองดี', phone: null})
@@ -193,7 +193,7 @@ test('every type of referral entry can be corrected, and withdrawing it restores
   }
 })
 
-test('a district can replace a wrong file until its answer is accepted; after that only the centre can withdraw the answer', async (t) => {
+test('a district can correct its answer and remove a wrong attachment until the centre accepts the answer, which only the centre can then withdraw', async (t) => {
   const {sorted, officer, contact, as, land} = await office(t)
   const matter = await sorted()
   const link = await matter.sent()

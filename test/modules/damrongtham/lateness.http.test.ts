@@ -22,7 +22,7 @@ const states = async (office: RuleScenario, rule: string) =>
     .map(({state}) => state)
     .filter((state) => state !== 'not-applicable')
 
-test('each reminder keeps its compliance result after a progress report and after the answer', async (t) => {
+test('each reminder to an agency keeps its own compliance result after the agency reports progress and after it answers', async (t) => {
   const office = await setUpSentReferralLetter(t)
   const {link, night, on, contact, owner} = office
   t.deepEqual(await states(office, reminderRule), [])
@@ -51,7 +51,7 @@ test('an overdue answer stays a breach unless the referral was withdrawn by its 
   t.deepEqual(await states(office, 'interior/agency-reports-in-15-days'), [])
 })
 
-test('neither a merge nor a late withdrawal removes the breach of an overdue reply to the petitioner', async (t) => {
+test('an overdue reply to a petitioner remains a breach if the petition is merged, or is withdrawn after the deadline', async (t) => {
   const office = await setUpTriagedPetition(t)
   const {matter, on, sorted} = office
   const situation = {...office, subjectId: matter.id}

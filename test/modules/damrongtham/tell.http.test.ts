@@ -63,7 +63,7 @@ test('a matter submitted on Saturday 9 January 2570 at 20:00 is received on Mond
   t.like(await send(), {receivedOn: '2027-01-11', dueOn: '2027-01-26'})
 })
 
-test('a repeated submission is merged and answered once, but the same text from another person is not merged', async (t) => {
+test('a petition submitted twice by one person is merged and notified once, but the same text from another person is not merged', async (t) => {
   const {send, follow, take, post, rowOf} = await setUpCentreWithPortal(t)
   const first = await send(namedPetitionerInput)
   const again = await send(namedPetitionerInput)

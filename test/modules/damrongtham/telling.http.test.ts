@@ -125,7 +125,7 @@ test('closing as not solved after a result was notified requires a reason, an al
   t.regex((await follow(one.code)).closing, /ไม่มีงบ\n.*อบจ/)
 })
 
-test('My work lists matters to triage, petitioners to notify with their due dates, and matters to close', async (t) => {
+test('the Today page lists petitions to triage and petitioners to notify for the centre’s staff, and petitions to close only for its head', async (t) => {
   const {matter, head, officer, governor, take} = await setUpCentreWithPortal(t)
   const [, untold, done] = [await matter(), await matter(), await matter()]
   await untold.put({state: 'sent'})
@@ -140,7 +140,7 @@ test('My work lists matters to triage, petitioners to notify with their due date
   t.deepEqual(found, ['1111', '1110', '0000'])
 })
 
-test('the reply and routing rules also check matters, and only readers of a matter see its results', async (t) => {
+test('the rules on replying to petitioners and on routing petitions to HR are checked for each petition, and only its readers see the results', async (t) => {
   const {deps, matter, take, officer, as} = await setUpCentreWithPortal(t)
   const late = await matter({receivedOn: '2026-12-01'})
   const told = await matter()
@@ -171,7 +171,7 @@ test('the reply and routing rules also check matters, and only readers of a matt
   t.notRegex((await (await as('hr-head')).get(list)).text, /เรื่องที่ 1\/2570/)
 })
 
-test('the demo data reaches every outcome of a matter through the real actions', async (t) => {
+test('applyDemoMatterSteps can bring a demo petition to each possible outcome', async (t) => {
   const {deps, matter, rowOf} = await setUpCentreWithPortal(t)
   const ends = []
   for (const steps of [

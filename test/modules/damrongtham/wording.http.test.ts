@@ -49,14 +49,14 @@ test('a referral, its memorandum and its reminder can be reworded, and later red
   for (const page of pages) t.false((await printedText(contact, page)).includes(addedLetterSentence), page)
 })
 
-test('an approval request from before letters could be reworded keeps its closing sentence', async (t) => {
+test('an approval request created before letter wording became editable keeps its original closing sentence', async (t) => {
   const {deps, sorted} = await setUpReferralOffice(t)
   const {id} = await (await sorted()).proposed()
   t.regex((await referralApprovalKind.draw(deps.db, id, {}))?.document.closing ?? '', /ลงนามในหนังสือแทนผู้ว่าราชการจังหวัด$/)
   t.regex((await referralApprovalKind.draw(deps.db, id))?.document.closing ?? '', /ลงนามในหนังสือ$/)
 })
 
-test('the Chief signs for the governor only the letters that a recorded delegation covers', async (t) => {
+test('a letter says that it is signed on the governor’s behalf only if a recorded delegation to the Chief of the Provincial Office covers it', async (t) => {
   const {deps, sorted, notify, officer, province} = await centre(t)
   const {db} = deps
   async function signedForGovernor() {
@@ -140,7 +140,7 @@ test('each letter of a consumer dispute and of a permit application can be rewor
   await rewordAndNumber(`${request}/papers/result`)
 })
 
-test('the monthly report is reworded as a draft, and takes the number, date and scan of the signed letter', async (t) => {
+test('a draft monthly report can be reworded, and recording it as sent stores the signed letter’s number, date and scan', async (t) => {
   const {matter, addSentence, officer, governor} = await centre(t)
   await matter({receivedOn: '2026-12-01'})
   const december = (page: string) => `/damrongtham/reports/${page}?month=2026-12`

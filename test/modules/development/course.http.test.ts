@@ -97,7 +97,7 @@ test('no one records their own result, and a course already entered in a personn
   )
 })
 
-test('a course that is still to come has no results, and a cancelled one frees its budget', async (t) => {
+test('results cannot be recorded for a future course, and a cancelled course no longer counts against the budget', async (t) => {
   const {address: path, hr} = await planned(t, {startsOn: '1/5/2570', endsOn: '2/5/2570'})
   await postAcceptedForm(t, hr, `${developmentRootPath}/edit`, {aims: 'พัฒนาทีม', budget: '15,000'})
   t.is((await hr.post(`${developmentRootPath}/edit`, {aims: 'อีกหน้าต่างหนึ่ง', budget: '1', version: '0'})).status, 409)

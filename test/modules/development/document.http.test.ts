@@ -26,7 +26,7 @@ async function officeWithDocument(t: ExecutionContext, matter = 'development-pla
   }
 }
 
-test('the plan is reworded, signed, frozen, and amended with a reason', async (t) => {
+test('the development plan can be reworded before submission, keeps its signed text after later edits, and requires a reason to be amended', async (t) => {
   const {hr, path, page, send: sendForm, propose, sign, print, setAims} = await officeWithDocument(t)
   t.is((await propose()).status, 409)
   await setAims('พัฒนาทีม')

@@ -188,7 +188,7 @@ test('an HR officer can neither record the signatures on their own plan nor sett
   t.deepEqual(may(caller.actor.officialId), [false, false])
 })
 
-test('an official removes an activity from his plan', async (t) => {
+test('an official can remove an activity from their own development plan', async (t) => {
   const {official, plan, first, second} = await agreedPlan(t)
   const {version} = await readDevelopmentPage(official.client, plan)
   await postAcceptedForm(t, official.client, `${second.replace(/\/edit$/, '')}/removal`, {version: String(version)})

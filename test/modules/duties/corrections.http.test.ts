@@ -33,7 +33,7 @@ test('a self-assessment approved on paper continues from that date, and its step
   t.is(await submitWithReason(hr, `${year.address}/removal`), 409)
 })
 
-test('a year that was opened by mistake is removed', async (t) => {
+test('HR can delete a yearly checklist that was created by mistake, but a unit head cannot', async (t) => {
   const {deps, hr, head, ...office} = await setUpYearlyDutiesOffice(t)
   const year = await office.year('pmqa')
   t.is(await submitWithReason(head, `${year.address}/removal`), 403)

@@ -59,7 +59,7 @@ quick(onceOf(test))(
   },
 )
 
-test('a new year loads its own checklist file and copies owners, answers and custom items; the old year keeps its checklist', async (t) => {
+test('a new year’s checklist uses that year’s file and copies owners, answers and custom items from the previous year, whose checklist is unchanged', async (t) => {
   const {hr, head, list, duty, answer} = await office(t)
   await hr.postJson(`${duty.address}/owners`, {items: [(await duty.item('ก')).id], ownerId: head.accountId})
   await answer(head, 'ก', {done: false, answer: 'ร่างแรก'})
@@ -167,7 +167,7 @@ test('an item’s history lists its requirements as readable text, and omits the
   t.notRegex(await notes('ข'), /ข้อกำหนด/)
 })
 
-test('a withdrawn file no longer opens for those who only read the item', async (t) => {
+test('a withdrawn evidence file is hidden from users with read-only access to the checklist item, but HR can still open it', async (t) => {
   const {hr, head, duty} = await office(t)
   const {address: path} = await duty.item('ก')
   await hr.upload(

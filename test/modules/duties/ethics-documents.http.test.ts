@@ -58,7 +58,7 @@ test('an ethics plan accepts future activities, and is locked from its submissio
   t.regex(await printed('plan?edition=1'), /อบรมตามแผน/)
 })
 
-test('the report counts a planned activity as held only when that was recorded', async (t) => {
+test('the ethics report counts a planned activity as held only once an actual activity is recorded against it', async (t) => {
   const {hr, at, send, plan, plannedId, printed} = await ethicsOffice(t)
   await send(`planned/${await plan('เสวนา')}/outcome`, {notHeldReason: 'อุทกภัย', version: '1'})
   await plan('นิทรรศการ')
@@ -87,7 +87,7 @@ test('a report cannot be signed on screen after its records have changed, and is
 })
 
 for (const kind of ['plan', 'report']) {
-  test(`the ${kind} is signed in the office's wording, and has a Word file`, async (t) => {
+  test(`a signed ethics ${kind} keeps the wording that the office edited, and can be downloaded as a Word file`, async (t) => {
     const {hr, governor, duty, at, send, decide, printed} = await ethicsOffice(t)
     const editor = editDocumentWordingPath(`ethics-${kind}-request`, duty.id)
     const {fields, version} = await readFormModel(hr, editor)
@@ -172,7 +172,7 @@ test('abandoning an amendment restores the signed plan’s activities and their 
 })
 
 for (const kind of ['plan', 'report']) {
-  test(`the printed request is followed by the ${kind} that the governor signs`, async (t) => {
+  test(`the printed approval request includes the ethics ${kind} to be signed, which can also be printed on its own`, async (t) => {
     const {hr, governor, at} = await ethicsOffice(t)
     const request = (await hr.post(`${at}/${kind}/proposal`, {})).location?.split('?')[0]
     const {text} = await hr.get(`${request}/print?part=document`)

@@ -35,7 +35,7 @@ async function office(t: ExecutionContext) {
   return {...all, duty, at, official, report: async () => (await all.head.get(`${at}/report`)).text}
 }
 
-test('removing a mistaken activity removes it from the report', async (t) => {
+test('deleting an ethics activity removes it from the annual ethics report', async (t) => {
   const {deps, hr, at, report} = await office(t)
   await hr.postJson(`${at}/activity`, activity)
   t.regex(await report(), /อบรมจริยธรรม/)
@@ -44,7 +44,7 @@ test('removing a mistaken activity removes it from the report', async (t) => {
   t.notRegex(await report(), /อบรมจริยธรรม/)
 })
 
-test('the yearly report counts what was recorded, names nobody, and stays as it was sent', async (t) => {
+test('the annual ethics report counts recorded activities, questions and breaches without personal details, and changes after sending only if it is sent again', async (t) => {
   const {deps, hr, duty, at, official, report} = await office(t)
   const asker = await official()
   const other = await official()
@@ -107,7 +107,7 @@ test('only the asker and HR can read an ethics question, and everyone can read t
     t.like((await reader.getJson('/duties/ethics')).json(), {questions: [], advice: ['งานภายนอกต้องขออนุญาต']})
 })
 
-test('an ethics breach takes one of three measures and appears in the official’s file, and that official cannot record or edit it', async (t) => {
+test('an ethics breach requires a valid disciplinary measure and appears in the official’s personnel file, and that official cannot record or edit it', async (t) => {
   const {hr, head, official, province, report} = await office(t)
   const own = await official({roles: ['hr-officer'], unitId: province})
   const path = `/duties/ethics/breaches/of/${own.id}`

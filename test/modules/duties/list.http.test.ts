@@ -174,7 +174,7 @@ test('the management quality self-assessment (PMQA) is scored by the office’s 
   t.is((await add({code: '2.8'})).status, 409)
 })
 
-test('only the files of the current version are public, and only until they are withdrawn as evidence', async (t) => {
+test('only the files of a disclosure item’s currently published version are public, and only until they are withdrawn as evidence', async (t) => {
   const {hr, nobody, duty} = await office(t)
   const {address} = await duty.item('O3')
   const path = `${address}/disclosure/file`

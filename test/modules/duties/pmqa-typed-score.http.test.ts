@@ -70,7 +70,7 @@ test('a score received after submission can be entered and corrected without cha
   t.is(await document(), signed)
 })
 
-test('a score that is typed before the review is in the signed document', async (t) => {
+test('a score entered manually before the review appears in the signed self-assessment', async (t) => {
   const {step, decide, document} = await unconfirmedYear(t)
   await step('score', {overall: '421.5'})
   await step('review')

@@ -28,7 +28,7 @@ async function submitted(office: Office) {
   await office.step('submission', {submittedOn: today(office)})
 }
 
-test('the profile counts the staff automatically, and a category’s owner can write only that category’s answers', async (t) => {
+test('the organisation profile takes its headcount from the personnel register, and a category’s owner can edit only that category’s answers', async (t) => {
   const {deps, agency, hr, head, year, step, post} = await setUpPmqaYear(t)
   await insertTestOfficial(deps, agency)
   await step('profile', {mission: 'พันธกิจ'})
@@ -299,7 +299,7 @@ testIfLibreOfficeInstalled(test)('answers of maximum length fit on two pages in 
   t.deepEqual([pageOf('2.3') - pageOf('2.2'), itemPages.length - pageOf('7.6')], [2, 2])
 })
 
-test('a review is refused if the assessment has changed since its form was opened', async (t) => {
+test('a review is rejected with a conflict if the self-assessment changed after the review form was opened', async (t) => {
   const {hr, year, post, answer} = await setUpPmqaYear(t)
   await answer('1.1', all)
   t.is((await post(hr, `${year.address}/pmqa/review`, {version: '0'})).status, 409)

@@ -38,7 +38,7 @@ test('a working-day deadline in a year without a holiday table is undecided, and
   t.is(await outcomeOf({...facts, answeredOn: '2028-01-05'}, '2028-02-01', workingDay), 'met')
 })
 
-test('a period counted from an event that has not happened gives no deadline, and comparisons with it fail', async (t) => {
+test('if the event that starts a period has not happened, the result has no due date and a comparison with the period’s end is false', async (t) => {
   const known = {all: [{fact: 'answeredOn', operator: 'known', value: true}]}
   const deadline = buildTestCatalogue({applies: undefined, requires: known}, minimalOutcomeMessages)
   t.like(await judged({receivedOn: null, answeredOn: null}, '2027-01-15', deadline), {outcome: 'breached', dueOn: null})
@@ -117,7 +117,7 @@ test('a rule is breached before its deadline once its `tooLateWhen` condition ho
   t.is(await outcomeOf(facts, '2027-02-01', staged), 'breached')
 })
 
-test('a yearly duty is met until its next due date, and breached after it', async (t) => {
+test('a yearly duty’s outcome is `met` up to and including its next due date, and `breached` afterwards', async (t) => {
   const until = {fact: 'later', params: {than: 'answeredOn', years: 'years'}}
   const catalogue = buildTestCatalogue(
     {

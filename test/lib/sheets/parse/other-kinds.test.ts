@@ -51,16 +51,19 @@ for (const kind of ['xls', 'xlsb'] as const) {
   })
 }
 
-slow(test)('a binary workbook that is too large, too slow or cut off is refused', async (t) => {
-  const sheet = utils.aoa_to_sheet(Array.from({length: 500}, (_, at) => [at]))
-  const file = written(sheet, 'xls')
-  await t.throwsAsync(parseSheets(file, {...sheetLimits, binaryBytes: 100}), {message: /binaryTooLarge/})
-  await t.throwsAsync(parseSheets(file, {...sheetLimits, binaryMs: 1}), {message: /binaryUnread/})
-  await t.throwsAsync(parseSheets(file.subarray(0, -3000)), {message: /binaryUnread/})
-  await t.throwsAsync(parseSheets(written(sheet, 'xlsb'), {...sheetLimits, inflatedBytes: 100}), {
-    message: /binaryUnread/,
-  })
-})
+slow(test)(
+  'an .xls or .xlsb file is rejected if it exceeds the size limit, exceeds the parsing time limit or is truncated',
+  async (t) => {
+    const sheet = utils.aoa_to_sheet(Array.from({length: 500}, (_, at) => [at]))
+    const file = written(sheet, 'xls')
+    await t.throwsAsync(parseSheets(file, {...sheetLimits, binaryBytes: 100}), {message: /binaryTooLarge/})
+    await t.throwsAsync(parseSheets(file, {...sheetLimits, binaryMs: 1}), {message: /binaryUnread/})
+    await t.throwsAsync(parseSheets(file.subarray(0, -3000)), {message: /binaryUnread/})
+    await t.throwsAsync(parseSheets(written(sheet, 'xlsb'), {...sheetLimits, inflatedBytes: 100}), {
+      message: /binaryUnread/,
+    })
+  },
+)
 
 const cell = (attributes: string, text: string) =>
   `<table:table-cell ${attributes}><text:p>${text}</text:p></table:table-cell>`

@@ -95,7 +95,7 @@ test('an ISO date cell (type d) is read as a date without a format, whatever its
   t.deepEqual(cells, [{date: '1988-03-05'}, {date: '1988-03-05'}, {bad: 'date', text: '30/2/1988'}])
 })
 
-test('a number shown with leading zeros or dashes is read as it is shown', async (t) => {
+test('a number whose cell format adds leading zeros or dashes is read as the formatted text', async (t) => {
   const cells = await cellsOf(
     '<c r="A1" s="1"><v>42000001</v></c><c r="B1" s="2"><v>9490211126489</v></c><c r="C1" s="3"><v>11</v></c><c r="D1" s="1"><v>-5</v></c>',
     {formats: ['000-000-000', '0\\-0000\\-00000\\-00\\-0', '00000']},
@@ -200,7 +200,7 @@ test('a workbook over the row or column limit is rejected, and empty rows and co
   t.is((await t.throwsAsync(read(row(1, 'D'))))?.message, 'too-large: sheet.tooManyColumns')
 })
 
-test('a damaged workbook is refused, not half read', async (t) => {
+test('a truncated or corrupt workbook is rejected instead of being partially read', async (t) => {
   const whole = await buildRawWorkbook({sheets: [{rows: '<row r="1"><c r="A1"><v>1</v></c></row>'.repeat(1000)}]})
   const refusedOf = async (bytes: Uint8Array) => (await t.throwsAsync(parseWorkbook(bytes, sheetLimits)))?.message
   t.is(await refusedOf(whole.subarray(0, whole.length - 100)), 'invalid: sheet.corrupt')

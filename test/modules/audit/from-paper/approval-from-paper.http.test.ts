@@ -166,7 +166,7 @@ test('a wrongly recorded signature on a submitted plan can be withdrawn until th
   t.regex(await refused(`${path}/mistake`, {stepId, reason}, []), /ฉบับแก้ไขแทน/)
 })
 
-test('a paper signature that confirms an earlier approval must be verified by a second person', async (t) => {
+test('a plan’s earlier approval date applies once the governor’s confirming signature is recorded from paper and verified by a second person', async (t) => {
   const office = await setUpAuditUnitWithDraftPlan(t)
   const {plan, chief, governor, recordOwn} = office
   const earlier = {earlierOn: '25/9/2569', earlierBy: 'governor', earlierLetter: 'มห 1/1'}

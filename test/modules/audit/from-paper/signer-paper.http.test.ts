@@ -140,7 +140,7 @@ test('the warnings about a plan are printed on its draft and its approval slip, 
   t.false(await arePrinted(plan))
 })
 
-test('a response that comes after the report was proposed is printed on the routing slip', async (t) => {
+test('an auditee’s response that arrives after the report was submitted for approval is shown on the printed approval request', async (t) => {
   const office = await setUpFindingResponses(t)
   const id = await office.issued()
   await office.bring({responseDueOn: '2027-01-14'})
@@ -162,7 +162,7 @@ test('the printed notice warns if it has no audit dates, and the printed schedul
   t.regex(await schedule(), /พ้นจากหน่วย/)
 })
 
-test('a report does not double the word "audit" before the engagement’s title, but an already submitted report keeps its wording', async (t) => {
+test('a report’s title does not repeat the word "audit" if the engagement’s title begins with it, but an already submitted report keeps its wording', async (t) => {
   const office = await setUpFindingResponses(t)
   const {
     deps: {db},

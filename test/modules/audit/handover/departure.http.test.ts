@@ -206,7 +206,7 @@ async function passedInVain(t: ExecutionContext, wasMember: boolean) {
 }
 
 for (const wasMember of [true, false])
-  test(`reversing a handover restores the lead, and a successor who was ${wasMember ? 'a member stays' : 'no member goes'}`, async (t) => {
+  test(`reversing a handover restores the original team lead, and the successor ${wasMember ? 'stays on the team as a member' : 'leaves the team if not previously a member'}`, async (t) => {
     const {chief, thirdId, back, roles} = await passedInVain(t, wasMember)
     const [team, days] = (await readPageJson(chief, back)).rows
     const settled = {[team.outcome.name]: 'back', [days.outcome.name]: 'returned'}
@@ -220,7 +220,7 @@ for (const wasMember of [true, false])
     t.deepEqual(await roles(), ['lead', wasMember ? 'member' : ''])
   })
 
-test('when a handover is reversed, its scheduled days cannot be marked as returned merely because the original auditor got other days on the audit', async (t) => {
+test('when reversing a handover, marking the handed-over days as returned is rejected if the original auditor was only scheduled for other days', async (t) => {
   const {chief, other, place, back} = await passedInVain(t, false)
   await place(other, {fromDay: '29/11/2570', toDay: '29/11/2570', personDays: '1'})
   const [, days] = (await readPageJson(chief, back)).rows
@@ -228,7 +228,7 @@ test('when a handover is reversed, its scheduled days cannot be marked as return
   await postAndAssertAccepted(t, chief, back, {[days.outcome.name]: 'keep'})
 })
 
-test('a successor who keeps the scheduled days stays on the team when the lead role is returned', async (t) => {
+test('when a handover of the lead role is reversed, a successor who keeps the scheduled days stays on the team as a member', async (t) => {
   const {chief, back, roles} = await passedInVain(t, false)
   await postAndAssertAccepted(t, chief, back, {[(await readPageJson(chief, back)).rows[0].outcome.name]: 'back'})
   t.deepEqual(await roles(), ['lead', 'member'])
@@ -280,7 +280,7 @@ test('handing over an item of an approved plan opens its engagement for the succ
 })
 
 for (const at of [0, 1])
-  test(`a planned audit keeps its lead and colleague when auditor ${at + 1} hands it over and gets it back`, async (t) => {
+  test(`when auditor ${at + 1} of a planned audit hands it over and the handover is reversed, the other auditor keeps their team role throughout`, async (t) => {
     const {deps, unit, staff, chief, auditors, agency} = await setUpApprovedPlan(t)
     const thirdId = await insertTestOfficial(deps, unit, {firstName: 'สาม'})
     await staff('auditor', 'ผู้รับมอบ', {officialId: thirdId})

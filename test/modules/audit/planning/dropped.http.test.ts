@@ -39,9 +39,9 @@ test('withdrawing the approval of a plan amendment alerts the oversight officers
 
 for (const [when, recordedAt, count] of [
   ['on the day of its entry raises no', '2027-01-25T02:00:00.000Z', 0],
-  ['later raises an', '2027-01-20T02:00:00.000Z', 1],
+  ['on a later day raises an', '2027-01-20T02:00:00.000Z', 1],
 ] as const)
-  test(`withdrawing an earlier finding ${when} alert`, async (t) => {
+  test(`withdrawing an imported finding as a mistake ${when} alert`, async (t) => {
     const office = await setUpFourAccountOffice(t)
     const id = await importUnansweredFinding(t, office)
     await office.deps.db.updateTable('finding').set({recordedAt}).execute()

@@ -86,7 +86,7 @@ test('the rules require the charter to be approved, published, and reviewed in e
   await isMet(t, chief, charter, /30 กันยายน พ.ศ. 2571/)
 })
 
-test('the audit unit reports to the governor, and confirms its independence each year', async (t) => {
+test('the compliance rules require the audit unit to report directly to the governor and to confirm its independence each year', async (t) => {
   const {deps, chief, unit, id} = await setUpAuditOffice(t)
   const page = '/audit/auditors'
   // The test changes the database directly, because the forms only let an audit unit report to the governor. Only older
@@ -113,7 +113,7 @@ test('the audit unit reports to the governor, and confirms its independence each
   await isBreached(t, chief, page, /ยังไม่ได้ยืนยัน/, /15 มกราคม พ.ศ. 2571/)
 })
 
-test('an auditor trains forty hours by the end of the fiscal year, and acknowledges the code of ethics', async (t) => {
+test('the compliance rules require each auditor to complete forty training hours per fiscal year and to acknowledge the code of ethics', async (t) => {
   const {deps, auditor} = await setUpAuditOffice(t, {today: '2027-09-30'})
   const self = `/audit/auditors/${auditor.caller.actor.officialId}`
   await runJobs(deps)

@@ -37,7 +37,7 @@ test('the agenda item for confirming minutes is kept up to date with the unconfi
   t.regex(changes, /รับรองรายงานการประชุม ครั้งที่ 2/, 'members who have the agenda are told')
 })
 
-test('the item that confirms the minutes links to them, once the member may read them', async (t) => {
+test('the agenda item for confirming the previous minutes links to those minutes only after they are sent to the members', async (t) => {
   const {secretary, members, committeeId, meeting} = await setUpMeetingForToday(t, {items: []})
   await postAcceptedForm(t, secretary, `${meeting}/opening`)
   await postAcceptedForm(t, secretary, `${meeting}/ending`)

@@ -214,7 +214,7 @@ test('a record proposed for an agenda includes its attachments only if the propo
 })
 
 for (const when of ['before', 'after'])
-  test(`an order that becomes secret ${when} it is put on the agenda is secret there too`, async (t) => {
+  test(`if a personnel order is classified as secret ${when} it is put on an agenda, the agenda item is secret and its attachment is encrypted`, async (t) => {
     const {deps, secretary, place, makeSecret} = await offeredOrder(t, {withFiles: 'yes'})
     if (when === 'before') await makeSecret()
     const item = await place()

@@ -1,7 +1,7 @@
 import test from 'ava'
 import {agendaItemInput, postAcceptedForm, setUpMeetingForToday} from '../../../support/committee/meetings.ts'
 
-test('a recused member sees that an item is withheld rather than absent, and nothing else about it', async (t) => {
+test('a recused member sees a notice that an agenda item is withheld, but not the item’s title, on the agenda and in the minutes', async (t) => {
   const title = 'ย้ายนายปิติไปต่างอำเภอ'
   const office = await setUpMeetingForToday(t, {items: [agendaItemInput({title, parties: 'ปิติ ยินดี'})]})
   const {

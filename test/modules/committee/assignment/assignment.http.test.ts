@@ -57,7 +57,7 @@ test('a unit’s task appears on the Today page of its head and contact, who can
   t.is((await head.post(`${path}/answer`, {...done, version: '4'})).status, 409)
 })
 
-test('a task assigned to an unknown name reaches no one until the secretary assigns an owner', async (t) => {
+test('a task assigned to a name that matches no official or unit has no assignee until the secretary corrects the name', async (t) => {
   const {deps, secretary, nobody, give, treasuryId} = await setUpMeetingWithResolution(t)
   const officialId = await insertTestOfficial(deps, treasuryId, {title: 'นาย', firstName: 'ก้อง', surname: 'เกียรติไกร'})
   const official = nobody.as((await createTestPerson(deps, {officialId})).cookie)
@@ -164,7 +164,7 @@ test('a task’s owner is emailed on assignment and when it is overdue, and the 
   t.regex((await secretary.get(href)).text, /พ้นกำหนดเวลาแล้ว/)
 })
 
-test('an oversight letter reaches its addressee and the next agenda, and a wrong answer can be withdrawn', async (t) => {
+test('a project oversight letter becomes a task for its addressee and an item on the next agenda, and a wrong answer to it can be withdrawn', async (t) => {
   const office = await setUpMeetingWithResolution(t, {}, 'good-governance')
   const {secretary, head, contact, staff, committeeId, treasuryId, unitId, plan, followUps} = office
   const governor = await staff('governor', 'นายเมือง ปกครอง', unitId)

@@ -11,7 +11,7 @@ import {insertExampleUnits} from '../../../support/personnel/province.ts'
 
 const places = ['จังหวัดมุกดาหาร', 'สำนักงานจังหวัดมุกดาหาร', 'หน่วยงานตรวจสอบภายใน', 'สำนักงานคลังจังหวัดมุกดาหาร']
 
-test('a list holds exactly the committees a role may open, for every role over every unit', async (t) => {
+test('for every role and unit scope, the committee list contains exactly the committees that the user may read', async (t) => {
   const deps = await testDeps(t)
   const {id} = await insertExampleUnits(deps)
   const rows: {id: string; unitId: string}[] = []

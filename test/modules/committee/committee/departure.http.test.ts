@@ -42,14 +42,14 @@ test('a member who leaves the service loses their seat and access, and regains t
   t.is(await opens(path), 200)
 })
 
-test('an expert keeps his seat when he retires', async (t) => {
+test('an expert member stays on the committee after retiring from the civil service', async (t) => {
   const {from, seat, leave, members} = await officeWithLeaver(t)
   await seat('expert')
   await leave(from.officialId, '10/1/2570')
   t.regex(await members(), /เกษม/)
 })
 
-test('the seat of a secretary who has moved is vacant until it is handed over', async (t) => {
+test('when a committee’s secretary transfers to another unit, the secretary’s seat is vacant until it is handed over to a successor', async (t) => {
   const {deps, from, to, keeper, path, secretary, seat, move, kind, members} = await officeWithLeaver(t)
   const id = await seat('secretary')
   const unit = await deps.db
@@ -69,7 +69,7 @@ test('the seat of a secretary who has moved is vacant until it is handed over', 
   t.deepEqual([await of(from), await isVacant()], [[], false])
 })
 
-test('an official who left a committee and was later reappointed hands over only the later appointment', async (t) => {
+test('for an official who left a committee and was reappointed, only the current appointment is offered for handover', async (t) => {
   const {deps, committeeId, from, to, keeper, seat, kind} = await officeWithLeaver(t)
   await seat('secretary')
   const {officialId, name} = from
@@ -97,7 +97,7 @@ test('a seat can be ended from a future date without a successor', async (t) => 
   t.deepEqual(await of(from, '2027-02-01'), [])
 })
 
-test('the secret task of an official who has left returns to the secretary, who reassigns it', async (t) => {
+test('when the assignee of a secret task leaves the service, the task appears on the secretary’s Today page and can be reassigned', async (t) => {
   const {from, to, keeper, secretary, give, leave, kind, opens} = await officeWithLeaver(t, {secrecy: 'secret'})
   const task = await give({who: from.name})
   const list = '/resolutions/tasks'

@@ -44,7 +44,7 @@ test('the governor, a deputy, the Chief of the Provincial Office and an agency h
   t.is((await secretary.post(`${path}/members`, unknown)).status, 422)
 })
 
-test('a search for another position does not offer the governor, and no one is preselected before a search', async (t) => {
+test('when adding an ex officio member, a search for another position does not return the governor, and no one is preselected before a search', async (t) => {
   const {secretary, path, offered} = await office(t)
   t.deepEqual(await offered('นายอำเภอ'), [])
   t.regex((await offered('รองผู้ว่า')).map(({label}) => label).join(), /^นายสำรอง ใจดี[^,]*$/)

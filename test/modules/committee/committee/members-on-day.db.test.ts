@@ -43,7 +43,7 @@ async function house(t: ExecutionContext) {
   return {deps, id, committee, on, acts}
 }
 
-test('a member stays on after their term expires, until the seat is ended', async (t) => {
+test('a member whose term has expired remains a member until the recorded end date of their seat', async (t) => {
   const {deps, committee, on} = await house(t)
   await insertTestMember(deps, committee, {
     name: 'ก',

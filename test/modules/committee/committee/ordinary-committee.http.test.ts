@@ -40,7 +40,7 @@ test('in an ordinary committee the member-secretary signs and votes, and the vic
   t.notRegex(text, /อนุกรรมการ/)
 })
 
-test('the chair manages an item to which the member-secretary is a party', async (t) => {
+test('the chair, but not an ordinary member, can edit an agenda item that concerns the member who is also the committee’s secretary', async (t) => {
   const {deps, unitId, committeeId, nobody, secretary, members} = await committeeWithMembers(t, {
     kind: 'ordinary',
     members: 2,

@@ -9,7 +9,7 @@ const toRelease = 'ยกเลิกการเชิญผู้ที่พ�
 const toInvite = 'ส่งหนังสือเชิญอีกครั้ง'
 const reason = 'ลาออก'
 
-test('a member whose seat ends before the meeting is not counted, and their calendar shows the meeting as cancelled', async (t) => {
+test('a member whose seat ends before a meeting is left out of its expected attendance, and their calendar feed shows the meeting as cancelled', async (t) => {
   const {deps, secretary, chair, mali, piti, meeting, committeeId} = await setUpUpcomingMeeting(t)
   const reply = ({id}: {id: string}) => `${meeting}/members/${id}/reply`
   for (const member of [chair, mali]) await postAcceptedForm(t, member.client, reply(member), {answer: 'attends'})

@@ -69,7 +69,7 @@ test('reopening a wrongly deferred item restores its numbered copies and keeps r
   t.deepEqual(await states(meeting), ['decided', 'open'])
 })
 
-test('reopening a wrongly ended meeting restores its attendance, and its minutes must be sent again', async (t) => {
+test('reopening a meeting that was ended by mistake restores its attendance, and its minutes must be sent to the members again', async (t) => {
   const {deps, secretary, members, meeting, item, items, post, plan, reopen, refusal, states} = await office(t, {
     items: [agendaItemInput(), agendaItemInput()],
   })

@@ -8,7 +8,7 @@ import {postAcceptedForm} from '../../../support/committee/meetings.ts'
 
 const notice = {letter: 'มห 0017/ว 13', sentOn: '15/1/2570', announcedBefore: 'yes', version: '1'}
 
-test('an open task appears in part 3 of the next agenda, where answers update the item without losing the secretary’s text', async (t) => {
+test('an open task gets a follow-up item on the next agenda, and answering the task updates that item without losing text that the secretary added', async (t) => {
   const {secretary, head, members, give, plan, followUps} = await setUpMeetingWithResolution(t)
   const path = await give()
   const next = await plan()

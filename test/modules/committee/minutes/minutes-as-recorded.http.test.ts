@@ -53,7 +53,7 @@ test('a defeated motion and the decision taken instead are separate texts, which
   t.regex(issued, /หนังสือนี้ไม่เป็นปัจจุบันแล้ว/)
 })
 
-test('only what the meeting resolved is minuted as a resolution, and a lost quorum is stated', async (t) => {
+test('the minutes print a resolution only for items on which the meeting decided something, and state when the quorum was lost', async (t) => {
   const agenda = [
     agendaItemInput(),
     agendaItemInput(),
@@ -178,7 +178,7 @@ test('a corrected meeting number appears in the invitation, the minutes and the 
   t.is((await secretary.post(path, {number: '1', reason: 'ผิด', version})).status, 409)
 })
 
-test('the items of a cancelled meeting keep their agenda parts in the next meeting, and are counted once', async (t) => {
+test('the items of a cancelled meeting move to the same sections of the next agenda, and are counted once in the statistics', async (t) => {
   const {meeting, committeeId, post, read, edit} = await setUpMeetingWithManualClock(
     t,
     ['1', '4', '5'].map((part) => agendaItemInput({part})),

@@ -195,7 +195,7 @@ test('sent minutes stay on a member’s Today page until the member comments or 
   t.false((await secretary.get('/')).text.includes(`href="${minutes}"`))
 })
 
-test('a task stays in the register until its outcome is recorded, and a recused member sees neither it nor its resolution', async (t) => {
+test('a task stays in the list of open tasks until its outcome is recorded, and a recused member sees neither the task nor its resolution', async (t) => {
   const {secretary, members, items} = await ended(t)
   const [secret = ''] = items
   await postAcceptedForm(t, secretary, `${secret}/tasks`, {
@@ -216,10 +216,13 @@ test('a task stays in the register until its outcome is recorded, and a recused 
   t.is((await secretary.getJson('/resolutions/tasks')).json().items.length, 0)
 })
 
-quick(test)('wording that departs from the official form of minutes is reported with the prescribed wording', (t) => {
-  t.deepEqual(findNonStandardTerms(['ระเบียบวาระการประชุม', 'รายงานการประชุม', null]), [])
-  t.deepEqual(findNonStandardTerms(['ปิดประชุมเวลา 12.00 น.', 'ตามวาระการประชุม']), [
-    {said: 'ปิดประชุมเวลา', better: 'เลิกประชุมเวลา'},
-    {said: 'วาระการประชุม', better: 'ระเบียบวาระการประชุม'},
-  ])
-})
+quick(test)(
+  'findNonStandardTerms reports each term that differs from the official template for minutes, together with the prescribed term',
+  (t) => {
+    t.deepEqual(findNonStandardTerms(['ระเบียบวาระการประชุม', 'รายงานการประชุม', null]), [])
+    t.deepEqual(findNonStandardTerms(['ปิดประชุมเวลา 12.00 น.', 'ตามวาระการประชุม']), [
+      {said: 'ปิดประชุมเวลา', better: 'เลิกประชุมเวลา'},
+      {said: 'วาระการประชุม', better: 'ระเบียบวาระการประชุม'},
+    ])
+  },
+)

@@ -190,7 +190,7 @@ test('a project or picture added by mistake can be removed, and the history keep
   t.is((await secretary.get(seen.pictures[0].href)).status, 404)
 })
 
-test('My work links to project oversight, and gives the secretary a task when neglect must be reported', async (t) => {
+test('a member’s Today page links to project oversight, and only the secretary gets a task when a site visit finds neglect', async (t) => {
   const {secretary, members, plan, project} = await overseers(t)
   const member = members[2]?.client ?? secretary
   const waits = async (client: typeof member) =>
@@ -280,7 +280,7 @@ test('a draft oversight letter can be reworded and printed, and is treated as se
   t.is(await printedText(secretary, `${print}?edition=1`), issued)
 })
 
-test('a recommendation letter that is entered after signing is archived as a copy made afterwards, and cannot be printed without an archived copy', async (t) => {
+test('a recommendation letter entered after it was signed is archived with the `afterwards` flag, and a letter without an archived copy cannot be printed', async (t) => {
   const {deps, secretary, project} = await overseers(t)
   const advice = {addressee: 'agency', letter: 'มห 0017/45', sentOn: '13/1/2570', text: 'เร่งรัดงานไหล่ทาง'}
   await postAcceptedForm(t, secretary, `${project}/advice`, advice)

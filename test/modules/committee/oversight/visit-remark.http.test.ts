@@ -44,7 +44,7 @@ test('the secretary can add photos for a member, and removing the visit deletes 
   t.deepEqual(await deps.db.selectFrom('file').select('id').execute(), [])
 })
 
-test('nothing is added to the visits of a closed committee', async (t) => {
+test('adding a comment to a site visit is rejected once the committee is closed', async (t) => {
   const {deps, own, add} = await visited(t)
   await deps.db.updateTable('committee').set({closedOn: '2027-01-20'}).execute()
   t.is((await own.client.post(add, {text: 'ไม่มีป้าย'})).status, 409)

@@ -164,7 +164,7 @@ test('an upgrade assigns page numbers to the packs of meetings that were already
 })
 
 for (const isSecret of [false, true])
-  test(`the scan of minutes ${isSecret ? 'with secret matters stays out of' : 'on paper is in'} the pack`, async (t) => {
+  test(`the scan of paper minutes ${isSecret ? 'that contain secret matters is left out of' : 'without secret matters is included in'} the next meeting’s document pack`, async (t) => {
     const {secretary, members, committeeId} = await committeeWithMembers(t)
     const paper = {
       committeeId,
@@ -182,7 +182,7 @@ for (const isSecret of [false, true])
     t.is(text.includes('ไม่อยู่ในเล่มนี้'), isSecret)
   })
 
-test('enclosures keep their numbers when one before them is withdrawn', async (t) => {
+test('withdrawing an enclosure does not renumber the later enclosures, and its number is not reused', async (t) => {
   const {secretary, first, pack} = await setUpMeetingWithEnclosures(t)
   const papers = async () => (await model(secretary, first)).papers
   const add = async (name: string) => secretary.upload(`${first}/papers`, {}, await buildPdfUpload(`${name}.pdf`, name))

@@ -30,7 +30,7 @@ test('a stale form with a field error keeps its old version, so resubmitting it 
   t.is((await secretary.post(path, {...stale, version: hiddenValue(refused.text, 'version')})).status, 409)
 })
 
-test('after a conflict, fields that the secretary did not touch show what was saved meanwhile', async (t) => {
+test('after an edit conflict, fields that the secretary did not change show the newly saved values, and only fields changed in both edits are listed as conflicts', async (t) => {
   const {secretary, items, path, stale} = await stalePage(t)
   const answer = await secretary.post(path, {
     ...stale,

@@ -58,7 +58,7 @@ test('one submission records twelve items and drafts minutes with the entered ti
   t.is(resolved.resolution[0], 'เห็นชอบตามที่เสนอ')
 })
 
-test('all errors come back at once, each at its field, and nothing is stored', async (t) => {
+test('all validation errors in the proceedings form are shown at once at their fields, and nothing is stored', async (t) => {
   const {deps, members, items, plain, submit, record} = await setUpUnrecordedPastMeeting(t)
   const answer = await submit({
     ...plain,
@@ -216,7 +216,7 @@ test('a long text field omitted from the submission keeps its value, and a forgo
   t.is(parts[4].items[0].resolution[0], 'เห็นชอบตามที่เสนอ')
 })
 
-test('the chair records the item that concerns the secretary, who never sees it', async (t) => {
+test('an agenda item that concerns the secretary is hidden from the secretary, and the chair records its outcome instead', async (t) => {
   const office = await setUpUnrecordedPastMeeting(t, [
     agendaItemInput(),
     agendaItemInput({title: 'เรื่องของเลขานุการ', parties: 'เลขา ถนัดจด'}),
@@ -250,7 +250,7 @@ test('the chair records the item that concerns the secretary, who never sees it'
   t.is((await submit({}, secretary)).status, 303)
 })
 
-test('a disciplinary case receives a resolution that is recorded after the meeting', async (t) => {
+test('a resolution entered in the proceedings form after the meeting can be used to resolve the disciplinary case on that agenda item', async (t) => {
   const {reported, meeting, secretary} = await subcommitteeOffice(t)
   const {take, page} = await reported()
   await take('sent-to-committee', {to: 'province', words: 'เห็นควรไล่ออก'})
@@ -297,7 +297,7 @@ test('using the live meeting page after the meeting date does not put the order 
   t.notRegex(parts[3].items[1].paragraphs.join(), /ไม่ได้นำขึ้นพิจารณา/)
 })
 
-test('members choose a presider for the item from which the presiding vice-chair is recused', async (t) => {
+test('when the presiding vice-chair is recused from an item, another member can be chosen to preside over that item only', async (t) => {
   const office = await setUpMeetingWithManualClock(t, [agendaItemInput({parties: 'วีระ กล้าหาญ'}), agendaItemInput()], 0)
   const {secretary, meeting, members, items, member, post, end} = office
   for (const index of [1, 2, 3, 4]) await member('arrivals', index)

@@ -66,7 +66,7 @@ test('a member who is recused later cannot see the questions on a secret item, n
   t.like(await questionsOn(piti.client, secret), [{text}])
 })
 
-test('the secretary enters a question from paper, also after the meeting, when members can no longer ask', async (t) => {
+test('after a meeting, members can no longer submit questions, but the secretary can still enter a question received on paper', async (t) => {
   const {secretary, members, meeting, items} = await setUpMeetingForToday(t)
   const [item = ''] = items
   const [member] = members

@@ -6,7 +6,7 @@ import {
   setUpMeetingForToday,
 } from '../../../support/committee/meetings.ts'
 
-test('a letter quotes a resolution verbatim to a party or task owner, and gets its number when it is sent', async (t) => {
+test('a letter to a party or a task’s assignee quotes the resolution verbatim, and gets its document number when it is sent', async (t) => {
   const {
     deps,
     meeting,

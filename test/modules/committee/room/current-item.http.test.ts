@@ -6,7 +6,7 @@ import {buildPdfUpload} from '../../../support/formats/pdf.ts'
 
 const three = ['หนึ่ง', 'สอง', 'สาม'].map((title) => agendaItemInput({title}))
 
-test('the next item becomes current automatically, and is minuted as not reached if nothing is recorded for it', async (t) => {
+test('finishing an agenda item makes the next unfinished item current, and the minutes say that an item with no record was not considered', async (t) => {
   const {meeting, items, post, read, end} = await setUpMeetingWithManualClock(t, three)
   await post(`${meeting}/opening`)
   await post(`${items[1]}/closing`, {as: 'noted'})
@@ -18,7 +18,7 @@ test('the next item becomes current automatically, and is minuted as not reached
   t.regex(JSON.stringify(noted), /ที่ประชุมรับทราบ/)
 })
 
-test('closing the wrong item can be undone without a trace in the minutes', async (t) => {
+test('an agenda item that was closed by mistake can be reset, and the minutes then say that it was not considered', async (t) => {
   const {meeting, items, post, edit, secretary, end} = await setUpMeetingWithManualClock(t, three)
   await post(`${meeting}/opening`)
   await post(`${items[0]}/closing`, {as: 'noted'})
@@ -55,7 +55,7 @@ test('an item with a recused member must be opened explicitly, and that member�
   await post(`${items[0]}/closing`, {as: 'noted'})
 })
 
-test('attendance is taken once for each member, and only of members', async (t) => {
+test('the roll call records each selected member’s attendance, and rejects an empty selection or a non-member', async (t) => {
   const {deps, meeting, post, secretary, members} = await setUpMeetingWithManualClock(t, three, 1)
   for (const fields of [{memberIds: []}, {memberIds: [newId()]}])
     t.is((await secretary.post(`${meeting}/roll-call`, fields)).status, 422)

@@ -31,7 +31,7 @@ test('a member cannot lift a recusal that the secretary recorded', async (t) => 
   t.is((await mali.client.post(`${item}/declaration/${id}/retraction`, {})).status, 404)
 })
 
-test('retracting a declaration never readmits a member who is a party to the item', async (t) => {
+test('a member whom the secretary lists as a party to an item cannot regain access to it by retracting their declaration of interest', async (t) => {
   const {secretary, mali, piti, meeting, item} = await setUpUpcomingMeeting(t)
   for (const {client} of [mali, piti]) await postAcceptedForm(t, client, `${item}/declaration`, {ground: 'party'})
   await postAcceptedForm(t, piti.client, await retractionOn(piti.client, meeting))

@@ -106,7 +106,7 @@ test('a challenged member stays if two thirds of the others agree in a secret ba
   t.is((await members[4]?.client.get(item))?.status, 200)
 })
 
-test('a member who is present can neither arrive again nor have a substitute', async (t) => {
+test('recording a second arrival or a substitute is rejected for a member who is already present', async (t) => {
   const {meeting, secretary, members} = await setUpMeetingForToday(t, {kind: 'working-group', items: [], there: 1})
   const [here, away] = members.map(({id}) => id)
   const both = await Promise.all([1, 2].map(() => secretary.post(`${meeting}/arrivals`, {memberId: away ?? ''})))
@@ -178,7 +178,7 @@ test('a meeting without a quorum fails and is reconvened with a quorum of one th
   t.is((await secretary.post(`${next}/arrivals`, {memberId: members[0]?.id ?? ''})).status, 409, 'not today')
 })
 
-test('documents of a cancelled draft meeting become readable with the next notice, except to the item’s parties', async (t) => {
+test('attachments of a meeting cancelled before its invitation become readable once the next meeting’s invitation is sent, except to members whom the item concerns', async (t) => {
   const {committeeId, secretary, members} = await committeeWithMembers(t)
   const plan = {committeeId, startsAt: '09:30', place: 'ที่เดิม'}
   const draft = await postAcceptedForm(t, secretary, '/meetings', {...plan, heldOn: '1/2/2570'})

@@ -111,7 +111,7 @@ test('an audit plan that was never started appears in the forecast and on the To
   t.true(await hasPlanTask(chief))
 })
 
-test('a plan submitted in September and signed in October breaks no law, and leaves the Today page', async (t) => {
+test('an audit plan submitted by 30 September but signed in October is not a breach of law, and its task leaves the Today page once it is signed', async (t) => {
   const office = await setUpAuditPlanning(t, {today: '2027-09-30'})
   const {deps, chief, governor, plan} = office
   await postAndAssertAccepted(t, chief, `${plan}/items`, planItemInput(office))
@@ -183,7 +183,7 @@ test('a duty due early in a year appears on the Today page before that year begi
   t.true((await hr.get('/')).text.includes(translator('th')('calendarDuty.task.agreement')))
 })
 
-test('a duty over a year overdue stays on the Today page until a later period replaces it', async (t) => {
+test('a yearly duty that is over a year overdue is shown exactly once on the Today page, both before and after the next fiscal year begins', async (t) => {
   const {deps, as} = await idleOffice(t)
   const label = translator('th')('calendarDuty.task.selfAssessment')
   for (const day of ['2029-07-15', '2029-10-15']) {

@@ -85,7 +85,7 @@ onceOf(test)(
   },
 )
 
-test('reverting a parameter change removes the results that an interrupted check found with it', async (t) => {
+test('after a parameter change is reverted, the next check removes the breaches that an interrupted check found with the changed value', async (t) => {
   const {deps, governor, save, outcome} = await setUpComplianceOffice(t)
   await runComplianceCheck(deps)
   const change = await save(`${absenceRulePath}/numbers`, shorter)

@@ -117,7 +117,7 @@ test('invalid values, a second open change and an overlap are rejected; a draft 
   t.is((await model(absenceRulePath)).versions[0].to, '2027-01-14')
 })
 
-test('a confirmed rule leaves the review list until its next review is due or the shipped rule changes', async (t) => {
+test('a rule confirmed against its legal source leaves the review list until its next review is due or a release changes the rule', async (t) => {
   const {deps, as, model, send, save, approve} = await setUpComplianceOffice(t)
   const auditor = await as({roles: ['chief-auditor']})
   const toRead = async (): Promise<{id: string; why: string}[]> => (await model('/compliance/rules/to-read')).items
@@ -162,7 +162,7 @@ const within = {
 }
 const addPath = `${changes}/new/official/within`
 
-test('a rule built from a pattern must pass its test cases, and is then checked, forecast and searchable like any other', async (t) => {
+test('a rule created from a template must pass its test cases, and is then checked, forecast and searchable like a built-in rule', async (t) => {
   const {deps, hr, model, send, save, approve, outcome} = await setUpComplianceOffice(t)
   const refusals = [
     [{limit: '13'}, /href="#f-breached-laterDay">[^<]*ควรได้ผล/],
@@ -300,7 +300,7 @@ quick(test)('every parameter of every shipped rule can be set to both ends of it
     }
 })
 
-test('a rule’s page states when any one of several conditions is enough', async (t) => {
+test('the page of a rule with an `any` group says that meeting one of the conditions is enough', async (t) => {
   const {hr} = await setUpComplianceOffice(t)
   const rule = [...shipped.rules.values()].find(({versions}) =>
     versions.some(({requires}) => 'any' in requires && requires.any.length > 1),

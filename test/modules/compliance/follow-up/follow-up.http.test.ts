@@ -321,7 +321,7 @@ test('the annual compliance statement includes each result once in print, Word a
   t.is(points.at(-1).day, '2027-09-30')
 })
 
-test('every type of result identifies the official concerned and whether it is secret', async (t) => {
+test('compliance results about an individual resolve to that official, and results about confidential record types are marked as secret', async (t) => {
   const deps = await createSeededTestDeps(t, exampleProvince)
   const all = await deps.db.selectFrom('ruleResult').select(['subject', 'subjectId', 'ruleId']).orderBy('id').execute()
   const personal = new Set<string>()

@@ -35,7 +35,7 @@ async function officeInBreach(t: ExecutionContext) {
   return {...office, late}
 }
 
-test('ending a rule retroactively lists the removed breach in the memorandum and the statement, and raises an alert', async (t) => {
+test('ending a rule retroactively raises an alert, and lists the breach that disappears in the approval request and the compliance statement', async (t) => {
   const {deps, as, hr, governor, save, approve} = await officeInBreach(t)
   const change = await save(`${probation}/end`, ended)
   await runJobs(deps)
@@ -91,11 +91,11 @@ test('setting a parameter without approval raises an alert', async (t) => {
 })
 
 for (const [what, typed, cause, alerts] of [
-  ['a moved day is alerted', {onProbationSince: '1/12/2569'}, /แก้ไขวันที่/, [null]],
-  ['an emptied fact is alerted', {onProbationSince: '', probationEvaluations: ''}, /ไม่เข้าเกณฑ์/, [null]],
-  ['an evaluation without a date is alerted', {probationEvaluations: '2'}, /ไม่เข้าเกณฑ์/, [null]],
+  ['changing a date', {onProbationSince: '1/12/2569'}, /แก้ไขวันที่/, [null]],
+  ['clearing a value', {onProbationSince: '', probationEvaluations: ''}, /ไม่เข้าเกณฑ์/, [null]],
+  ['adding undated evaluations', {probationEvaluations: '2'}, /ไม่เข้าเกณฑ์/, [null]],
 ] as const)
-  test(`when a correction removes a breach, ${what}`, async (t) => {
+  test(`a correction that removes a breach by ${what} is listed in the compliance statement and raises an alert`, async (t) => {
     const {deps, late, hr} = await officeInBreach(t)
     const answer = await postOfficialCorrection(hr, late, typed)
     t.is(answer.status, 303, String(extractErrorText(answer.text)))

@@ -70,7 +70,7 @@ test('everyone who may read the compliance statement sees the same figures, and 
   t.like(await read(auditor, `${path}?scope=own`), {kind: 'extract', total: {breached: 0}})
 })
 
-test('the statement names neither the person concerned nor that person’s unit, also after the breach was removed', async (t) => {
+test('the compliance statement names neither the official in breach nor their unit, even after the breach is removed', async (t) => {
   const {deps, head, accused, misdateRetirement} = await office(t)
   await misdateRetirement()
   const later = depsWithToday(deps, '2027-01-16')
@@ -86,7 +86,7 @@ test('the statement names neither the person concerned nor that person’s unit,
   t.regex((await reader.get(`${year}/removed`)).text, /จำเลย สมมุติ · สำนักงานคลัง/)
 })
 
-test('a signed statement keeps its text and figures, shows what differs today, and is corrected by a new edition', async (t) => {
+test('a signed compliance statement keeps its text and figures, lists differences from current data, and can be superseded by a new version', async (t) => {
   const {head, governor, save, propose, decide, misdateRetirement} = await office(t)
   const first = await save(begin)
   t.is((await head.postJson(begin, {})).status, 409)
@@ -357,7 +357,7 @@ test('a fact-finding committee, its meetings and its resolutions change no figur
   t.deepEqual(await tallies(), withInquiry)
 })
 
-test('the signer is warned, on screen and on paper, of figures that have changed since the proposal', async (t) => {
+test('the approval request warns the signer, on screen and in print, if the statement’s figures have changed since it was submitted', async (t) => {
   const {governor, save, propose, decide, misdateRetirement} = await office(t)
   const request = await propose(await save(begin))
   const warning = /ข้อมูลปัจจุบันต่างจากตัวเลขในรายงานฉบับนี้/

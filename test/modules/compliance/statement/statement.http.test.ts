@@ -23,7 +23,7 @@ async function example(t: ExecutionContext) {
   return {deps, chief, read: async (path: string) => (await chief.getJson(path)).json()}
 }
 
-test('a year without any activity has no met results, even if no check ran in that year', async (t) => {
+test('the statement for a year without any activity counts no results as met, even if no compliance check ran during that year', async (t) => {
   const later = depsWithToday((await example(t)).deps, '2028-10-05')
   await runComplianceCheck(later, {full: true})
   const idle = sumStatementTotals(await readOfficeFigures(later, later.db, 2571), translator('th'))
@@ -132,7 +132,7 @@ test('a year that ends without a risk plan is a breach, and confirming a rule la
   t.like(await lineOf(ruleId), {breached: 0, missed: 1})
 })
 
-test('a user’s own extract says how many rules it omits, and an overdue follow-up that is done later still counts as late', async (t) => {
+test('a statement limited to the user’s own scope says how many rules it omits, and an overdue follow-up that is done later counts as late', async (t) => {
   const {deps, chief, read} = await example(t)
   t.regex((await chief.get(`${printed(2570)}?scope=own`)).text, /จึงไม่รวมเกณฑ์ \d+ ข้อ/)
   const [{record}] = (await read('/compliance/results?rule=comptroller-general/finding-followed-up')).items

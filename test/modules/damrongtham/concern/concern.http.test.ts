@@ -117,7 +117,7 @@ test('a petition is not shown as being about nobody before staff have recorded w
   t.deepEqual((await errors(officer.postJson(entry, wrong))).sort(), ['accused', 'headOf', 'named', 'what'])
 })
 
-test('a matter submitted through /tell is visible only to the centre until triage', async (t) => {
+test('a petition submitted through the public form (/tell) is visible only to the centre’s staff until it is triaged', async (t) => {
   const {send, take, rowOf, officer, chief, governor, statuses} = await office(t)
   const matter = await send()
   // The upgrade recognises petitions from the public page by this value of `recordedByName`, which means "petitioner".
@@ -185,7 +185,7 @@ test('a merged petition stays hidden from the same people if it is withdrawn, or
   t.deepEqual(seen.flat(), [404, 200, 404, 200])
 })
 
-test('the remaining record of a destroyed matter stays hidden from the governor whom it concerned', async (t) => {
+test('after a petition about the governor is destroyed, its placeholder page is still hidden from the governor', async (t) => {
   const {enter, bySystem, officer, governor, statuses} = await office(t)
   const barred = await enter({named: ['governor']})
   const other = await enter({named: ['nobody']})
@@ -206,7 +206,7 @@ test('a reminder is not prepared for the signature of somebody whom the matter c
   t.notRegex(signature, /หัวหน้าสำนักงานจังหวัด|ผู้ว่าราชการ/)
 })
 
-test('the centre’s own staff can be excluded too, as long as someone remains who can close the matter', async (t) => {
+test('the centre’s own staff can be barred from a petition about them, as long as someone remains who can close the petition', async (t) => {
   const {enter, called, post, take, errors, head, officer, statuses} = await office(t)
   const clerk = (await called('นางสาวศูนย์ ใจดี', ['centre-officer'])).client
   const matter = await enter({named: ['centre-head'], accused: 'ศูนย์ ใจดี'}, clerk)
@@ -323,7 +323,7 @@ test('an agency head whom a matter concerns loses access to its referral, and no
   )
 })
 
-test('the Chief loses access to an approval request he signed once its matter is found to concern him', async (t) => {
+test('the Chief of the Provincial Office loses access to an approval request that they signed once its petition is recorded as being about them', async (t) => {
   const {enter, take, propose, sign, chief, statuses} = await office(t)
   const matter = await enter({named: ['nobody']})
   await take(matter, 'sorting', ours)
@@ -349,7 +349,7 @@ test('excluding the head of the centre from a matter also hides its letter’s a
   t.deepEqual(await statuses(request, head, officer), [404, 200])
 })
 
-test('a matter corrected to refer to a restricted matter is hidden from the same people', async (t) => {
+test('when a petition is corrected to reference a restricted petition, it is hidden from the people who are barred from the restricted one', async (t) => {
   const {enter, take, governor, statuses} = await office(t)
   await enter({named: ['governor']})
   const later = await enter()

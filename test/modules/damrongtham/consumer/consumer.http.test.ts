@@ -171,7 +171,7 @@ test('redacting a third party also covers the dispute sheet and the mediation re
   t.notRegex((await head.get(path)).text, /สมหมาย/)
 })
 
-test('a dispute in mediation can neither be merged into another matter nor closed as unsolved', async (t) => {
+test('a consumer dispute in mediation can neither be merged into another petition nor closed as unsolved', async (t) => {
   const {on, head, address: path, id, matter, page} = await dispute(t)
   const {take} = await on('2027-01-15')
   await take('sheet', sheet)

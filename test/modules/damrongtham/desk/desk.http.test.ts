@@ -22,7 +22,7 @@ const related = ({sections}: Page, wanted: string) =>
     .flatMap(({model}) => model.groups ?? [])
     .find(({name}) => name === wanted)?.items ?? []
 
-test('only the centre can reveal a petitioner, once per stated reason, and the audit trail records it', async (t) => {
+test('only the centre’s staff can view a secret petitioner’s identity, and each viewing requires a reason and is recorded in the audit trail', async (t) => {
   const {deps, officer, governor, contact, matter} = await setUpDamrongthamCentre(t)
   const {address: path, put} = await matter({petitionerKind: 'secret'})
   const sent = {reason, submission: newId()}
@@ -45,7 +45,7 @@ test('only the centre can reveal a petitioner, once per stated reason, and the a
   t.is((await officer.post(`${path}/reveal`, {reason})).status, 404)
 })
 
-test('a petitioner’s contact details are corrected without being shown, and only the head can lift secrecy', async (t) => {
+test('a secret petitioner’s contact details can be corrected without being displayed, and only the head of the centre can lift the secrecy', async (t) => {
   const {deps, officer, head, matter} = await setUpDamrongthamCentre(t)
   const {address: path} = await matter({petitionerKind: 'secret'})
   t.notRegex((await officer.get(`${path}/contact`)).text, /บัวลา|0012/)
@@ -96,7 +96,7 @@ test('a lost receipt code can be replaced, except for an anonymous petitioner', 
   t.is((await officer.post(`${unnamed.address}/code`, {reason})).status, 409)
 })
 
-test('forty matters from one person are preselected and merged at once, and one can be separated again', async (t) => {
+test('forty similar petitions from one person are preselected and merged in one step, and a merged petition can be split off again', async (t) => {
   const {officer, matter} = await setUpDamrongthamCentre(t)
   const main = await matter()
   const second = await matter()

@@ -10,7 +10,7 @@ const least = {what: 'ไฟถนนดับทั้งสาย', channel: '
 type Office = Awaited<ReturnType<typeof setUpDamrongthamCentre>>
 const rowsOf = ({deps}: Office) => deps.db.selectFrom('matter').selectAll().orderBy('id').execute()
 
-test('a matter can be registered with text alone: it is anonymous, and the centre’s page flags the missing location', async (t) => {
+test('a petition entered with only its text is registered as anonymous, and the centre’s page flags its missing location', async (t) => {
   const office = await setUpDamrongthamCentre(t)
   const {officer} = office
   t.is((await officer.get(entry)).status, 200)
@@ -38,7 +38,7 @@ test('all validation errors are shown at once, and nothing is registered', async
   t.deepEqual(await rowsOf(office), [])
 })
 
-test('a matter that is sent again is registered once, whoever sends it and however late', async (t) => {
+test('resubmitting the entry form registers the petition only once, even from another user or after the submission record has been deleted', async (t) => {
   const office = await setUpDamrongthamCentre(t)
   const {officer, head, deps} = office
   const sent = {...least, ...samplePetitioner, submission: newId(), code: newReceiptCode(), waited: 3 * 86_400}

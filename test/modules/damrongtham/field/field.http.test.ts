@@ -253,7 +253,7 @@ test('a secretary who later takes up a position that is barred from a petition c
   t.deepEqual(await traces(secretary.as(cookie), pages), [])
 })
 
-test('the note for a committee cannot name the petitioner of a merged matter', async (t) => {
+test('a note that proposes a petition to a committee is rejected if it names the petitioner of a merged petition', async (t) => {
   const {deps, province, officer, matter} = await setUpDamrongthamCentre(t)
   const lead = await matter()
   const joined = await matter({}, {name: 'นายสมปอง ทองดี', address: null, phone: null, email: null})

@@ -47,7 +47,7 @@ test('the result of merged petitions can be announced only from the main petitio
   )
 })
 
-test('the reason for closing names no other petitioner', async (t) => {
+test('the closing reason shown to each petitioner of merged petitions has the other petitioners’ names redacted', async (t) => {
   const {a, b, join, take, follow, head, deps} = await neighbours(t)
   await join()
   await deps.db.updateTable('matter').set({replyWay: 'phone'}).execute()

@@ -113,7 +113,7 @@ test('a petition referred to two agencies gets the status "checked" only when ea
   t.deepEqual(await matter.stands(), ['checked', land])
 })
 
-test('withdrawing a matter ends its signed and unsigned referrals, and reopening returns it to the centre', async (t) => {
+test('withdrawing a petition ends its sent referrals and recalls its unsigned ones, and a reopened petition is handled by the centre again', async (t) => {
   const {officer, contact, district, land, night, sorted} = await setUpReferralOffice(t)
   const matter = await sorted()
   const sent = await matter.sent()

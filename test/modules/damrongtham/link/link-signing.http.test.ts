@@ -39,7 +39,7 @@ test('a referral’s printed memorandum has the draft’s code in its footer, an
   t.notRegex((await chief.get(print)).text, /ดอนตาล|ถนนเข้าหมู่บ้าน/)
 })
 
-test('an approval request from an earlier release keeps the draft’s code in its body, and a letter changed since submission cannot be signed', async (t) => {
+test('an approval request from an earlier release keeps the draft’s reference code in its text, and a letter changed since submission cannot be signed', async (t) => {
   const {deps, sorted, chief} = await setUpReferralOffice(t)
   const link = await (await sorted()).proposed()
   const earlier = await referralApprovalKind.draw(deps.db, link.id, {letterWording: ''})
@@ -151,7 +151,7 @@ test('edited wording is rejected if it contains the petitioner’s first name, u
   for (const words of ['นางบัวลา ใจดี', 'นางบัวลาวัลย์ ใจดี ได้ทุกวัน']) t.is(await add(words), 303, words)
 })
 
-test('a comment from paper is stored and shown without the name of the petitioner', async (t) => {
+test('a signer’s comment recorded from paper is stored and displayed with the petitioner’s name redacted', async (t) => {
   const {deps, link, officer, chief} = await signedByPen(t, {words: 'ให้แจ้งนางบัวลา ผาสุข ด้วย'})
   const page = `/decisions/${(await link.paper()).id}`
   for (const {name} of await deps.db.introspection.getTables())
@@ -172,7 +172,7 @@ test('a comment from paper is stored and shown without the name of the petitione
     for (const path of [page, `${page}/print`]) t.notRegex((await who.getJson(path)).text, /บัวลา/)
 })
 
-test('redaction of an on-screen comment does not reveal to its signer which name is the petitioner’s', async (t) => {
+test('a signer cannot read back their own on-screen comment, because its redaction would reveal which name is the petitioner’s', async (t) => {
   const {sorted, officer, chief} = await setUpReferralOffice(t)
   const link = await (await sorted()).proposed()
   const page = `/decisions/${(await link.paper()).id}`

@@ -15,7 +15,7 @@ import {createApiClient} from '../../../support/services/tokens.ts'
 const labels = {words: 'ซ่อมถนนแล้ว'}
 const fieldsOf = (html: string) => [...html.matchAll(/href="#f-(\w+)/g)].map(([, name]) => name)
 
-test('a matter goes to the district, and its answer is checked, sent back and accepted', async (t) => {
+test('a petition is referred to a district, and the centre can return the district’s answer for revision and later accept it', async (t) => {
   const {deps, officer, chief, contact, district, sorted} = await setUpReferralOffice(t)
   const matter = await sorted()
   const link = await matter.proposed()
@@ -72,7 +72,7 @@ test('letters are numbered on signing, without gaps or duplicates, and numbering
   t.like(await late?.row(), {year: 2571, number: 1})
 })
 
-test('a returned letter is corrected, and a colleague records its signature from paper', async (t) => {
+test('a referral letter that the signer returned can be corrected, and a colleague can record that it was signed on paper', async (t) => {
   const {deps, head, officer, land, on, sorted} = await setUpReferralOffice(t)
   const link = await (await sorted()).proposed()
   await link.sign({outcome: 'return', returnTo: '0', words: 'ควรส่งที่ดิน'})
@@ -115,7 +115,7 @@ test('an agency can open only its own referrals, and neither the matter nor the 
   t.is((await link.send(governor, 'answer', labels)).status, 403)
 })
 
-test('the informant is named only to the agency and only with consent, and is not stored in plain text', async (t) => {
+test('a referral letter shows the petitioner’s name only with consent, to the agency or an officer who unlocked it, and never stores it in plain text', async (t) => {
   const {deps, officer, governor, head, contact, on, sorted} = await setUpReferralOffice(t)
   const matter = await sorted({mayShare: 1})
   const link = await matter.sent()

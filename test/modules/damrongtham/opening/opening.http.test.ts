@@ -94,7 +94,7 @@ test('an import with invalid rows reports each of them and imports nothing', asy
   t.deepEqual(await matters(), [])
 })
 
-test('an imported letter is corrected, or withdrawn from the wrong agency', async (t) => {
+test('an imported referral letter can be corrected, and can be withdrawn unless the agency has answered it', async (t) => {
   const {send, links, officer, contact} = await movingIn(t)
   await send(register)
   const [link, answered] = await links()

@@ -27,7 +27,7 @@ async function office(t: ExecutionContext) {
   }
 }
 
-test('a matter is listed for entry in an external system until it is ticked off, and again when it changes', async (t) => {
+test('a petition is listed as awaiting entry in an external system until it is marked as entered, and is listed again when it changes', async (t) => {
   const {matter, officer, waiting} = await office(t)
   const {id, put, address: page} = await matter()
   await (await matter()).put({state: 'handed-over'})
@@ -103,7 +103,7 @@ test('importing a row never duplicates an existing matter', async (t) => {
   t.is((await waiting()).length, 2, 'what came from there need not be keyed there')
 })
 
-test('a workbook with wrong rows names them all and changes nothing', async (t) => {
+test('importing a workbook with invalid rows reports each invalid row and changes nothing', async (t) => {
   const {send, numbered} = await office(t)
   const {status, text} = await send(
     `${head},เลขที่ของศูนย์`,
@@ -120,14 +120,14 @@ test('a workbook with wrong rows names them all and changes nothing', async (t) 
   t.deepEqual(await numbered(), [])
 })
 
-test('the workbook for another system does not name a secret petitioner in a title', async (t) => {
+test('the export for an external system redacts a secret petitioner’s name from the petition’s title', async (t) => {
   const {matter, exported} = await office(t)
   await matter({petitionerKind: 'secret', title: 'นางบัวลาร้องเรื่องถนน'})
   const [sheet] = await readSheets(await exported())
   t.regex(sheet?.rows.flatMap(({cells}) => cells.map(formatCellAsText)).join() ?? '', /นาง\[ปกปิด\]ร้องเรื่องถนน/)
 })
 
-test('the workbook for another system omits the text of a restricted matter', async (t) => {
+test('the export for an external system omits the text of a restricted petition', async (t) => {
   const {matter, exported} = await office(t)
   await matter({title: 'ผู้ว่าฯ รับสินบน', what: 'สินบนสองแสน', spot: 'ห้องรับสินบน'})
   await matter({title: 'ปลัดอำเภอเรียกสินบน', centreOnly: 1})

@@ -93,7 +93,7 @@ test('when a rule counts working days, the task and the compliance result have t
   t.is((await loadServiceCounterTaskDeadlines(deps, office, 'permission.due.')).delay, '2027-04-22')
 })
 
-test('one delay letter does not clear twelve weeks of missed explanations', async (t) => {
+test('after twelve weeks without explaining a permit’s delay, each letter fulfils only one of the missed weekly explanations', async (t) => {
   const {first, on} = await counter(t)
   const at = await (await on('2027-03-01')).take(`${first}/request`, {...applicant, receivedOn: '1/3/2570'})
   const {deps, take} = await on('2027-06-10')
@@ -108,7 +108,7 @@ test('one delay letter does not clear twelve weeks of missed explanations', asyn
   t.deepEqual(await states(), ['late', 'late', ...Array(9).fill('past')])
 })
 
-test('missing documents are listed at receipt, no others can be requested later, and an application keeps its version of the manual', async (t) => {
+test('an applicant can be asked only for the documents listed as missing at receipt, and a later version of the citizens’ manual does not affect the application', async (t) => {
   const {first, on, deps, governor, contact} = await counter(t)
   const {officer, take, dues} = await on('2027-01-15')
   const form = {...applicant, receivedOn: '11/1/2570', papers: ['คำขอ']}

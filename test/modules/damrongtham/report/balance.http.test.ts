@@ -86,7 +86,7 @@ test('a corrected topic replaces the wrong topic in reports from the date on whi
   t.like((await read('2026-10')).counts.rows[0], {topic: 'ที่ทำกิน', all: 1})
 })
 
-test('a reminder issued after the date of an answer that was recorded late does not count as a met duty', async (t) => {
+test('when an agency’s answer is entered late, reminders issued after the answer’s actual date are dropped from the compliance data', async (t) => {
   const {deps, receive, act, night} = await setUpCentre(t)
   const link = await (await receive()).sent()
   await night('2027-02-14')

@@ -30,7 +30,7 @@ test('a report is required for every month since record keeping began, and can b
   t.deepEqual(await evaluateRuleOnDays(deps, rule, '2027-01-15'), ['met', 'met', 'due'])
 })
 
-test('a report that falls due just after the records begin can be recorded from paper', async (t) => {
+test('a monthly report for the month before record keeping began is required, and can be recorded as sent on paper', async (t) => {
   const {deps, officer} = await setUpDamrongthamCentre(t)
   await setRecordsBeginDate(deps, 'records.centre', '2027-01-01')
   t.like(await readStoredRuleResult(deps, officer, rule), {outcome: 'breached', mend: paper('2026-12')})

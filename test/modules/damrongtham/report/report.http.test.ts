@@ -173,7 +173,7 @@ test('auditors see counts by agency and topic, including on the risk pages, but 
   for (const page of [first.address, '/damrongtham/reports']) t.is((await auditor.get(page)).status, 404)
 })
 
-test('the summary does not single out one of several equally frequent topics', async (t) => {
+test('the report’s list of most frequent topics includes either all or none of the topics that are tied', async (t) => {
   const {matter, officer} = await office(t)
   const mostFrequent = async () =>
     /มากที่สุด ได้แก่ ([^<]*)/.exec((await officer.get('/damrongtham/reports/memo')).text)?.[1]

@@ -121,7 +121,7 @@ test('a past month with no recorded report says that its figures are as of today
   t.notRegex((await governor.get('/damrongtham/reports')).text, /ระบบไม่มีบันทึกการส่ง/)
 })
 
-test('each reminder has its own number from the register, and stays as it was issued', async (t) => {
+test('each reminder letter gets its own document number, and its text does not change when the unit or addressee is renamed', async (t) => {
   const {deps, contact, as, night, sorted} = await setUpReferralOffice(t)
   const link = await (await sorted()).sent()
   await night('2027-03-02')

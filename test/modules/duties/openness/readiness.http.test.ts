@@ -39,7 +39,7 @@ test('of all generated pages, an office without records can publish only those t
   t.is((await publishGifts()).status, 200)
 })
 
-test('an additional generated page without records is omitted from its item, and the form says so', async (t) => {
+test('a disclosure item is published without an additional generated page that has no data, and the publishing form warns about the omission', async (t) => {
   const {hr, nobody, list, year} = await setUpYearlyDutiesOffice(t)
   list('openness', 2570, [
     {code: 'O1', title: 'โครงสร้าง', due: '04-30', page: 'structure', more: {also: [{page: 'gift-report'}]}},
@@ -50,7 +50,7 @@ test('an additional generated page without records is omitted from its item, and
   t.is((await nobody.getJson('/open/2570/O1')).json().parts.length, 1)
 })
 
-test('statistics of two complaints cannot be published, and four complaints are published as annual totals', async (t) => {
+test('complaint statistics cannot be published with only two complaints, which could identify people, but four are published as annual totals', async (t) => {
   const {officer, docket} = await docketOffice(t)
   const {location} = await officer.post('/duties/years/new', {kind: 'openness', fiscalYear: '2570'})
   const address = location?.split('?')[0] ?? ''

@@ -142,7 +142,7 @@ test('a penalty quashed for procedure is cancelled, and the case is decided anew
   t.deepEqual([await notes(), await nextSteps()], [['ปลดออก'], ['penalty-served', 'reported-up']])
 })
 
-test('an official who had already left is not reinstated, and can be tried again within two years of the ruling', async (t) => {
+test('when a court quashes the dismissal of an official who had already resigned, the official is not reinstated, and the case can restart within two years', async (t) => {
   const {serious, colleague, deps, file} = await setUpDisciplinaryDecisionOffice(t)
   const gone = await colleague('ลา ออกแล้ว', [], {status: left})
   const {put, take, send} = await serious('ไล่ออก', gone)

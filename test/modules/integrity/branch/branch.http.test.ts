@@ -67,7 +67,7 @@ test('screening a complaint does not reset the status of an accused whom an anti
   ])
 })
 
-test('a review of a finding must be requested within thirty days, and no decision is due until it is answered', async (t) => {
+test('a review of an anti-corruption commission’s finding can be requested only within thirty days, and no decision is due until the commission answers', async (t) => {
   const office = await setUpComplaintScreeningOffice(t)
   const found = async (daysAgo: number) => {
     const one = await office.docket({channel: 'nacc', receivedOn: '2026-09-01'})
@@ -126,7 +126,7 @@ test('a minor charge can be upgraded to serious, but cannot be dropped without a
   t.is(await basisIn(office, one), 'inquiry isSerious needsResolution')
 })
 
-test('when the accused transfers elsewhere, the existing committee finishes and the case goes to the new disciplinary authority', async (t) => {
+test('when the accused transfers elsewhere, the existing inquiry committee completes its report, and the case is then sent to the new disciplinary authority', async (t) => {
   const office = await setUpComplaintScreeningOffice(t)
   const one = await office.open()
   const {put, take, page, accusedIds} = one

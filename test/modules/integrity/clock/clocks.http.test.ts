@@ -94,7 +94,7 @@ test('an inquiry’s deadlines do not move when they fall on a Saturday or a hol
   t.is(await clock('reportDelay'), undefined)
 })
 
-test('the time to object to an inquiry member starts when the posted order is deemed received, and the time to decide the objection ends after 15 days', async (t) => {
+test('the period for objecting to an inquiry member starts when the mailed order is deemed received, and the period for deciding the objection lapses after 15 days', async (t) => {
   const {taken, setDay, listed, head} = await office(t)
   const {clock, inquired, put, him} = await taken()
   setDay('2027-04-06')
@@ -168,18 +168,24 @@ test('without a holiday table, an official’s deadline moves past the weekend a
   t.like(model.past, [{name: 'fileGrievance', lastDay: '2031-01-06', holiday: 'unknown', state: 'met'}])
 })
 
-quick(test)('an absence from 4 January is over 15 days on the 19th', async (t) => {
-  const facts = {absentSince: '2027-01-04', absenceExcused: false, disciplinaryCaseOpenedOn: null}
-  const on = (asOf: string) =>
-    evaluateRule(loadBuiltInRuleCatalogue({modules}), 'civil-service/absence-over-15-days', {
-      asOf,
-      facts,
-      calendar: buildDefaultHolidayCalendar(),
-    })
-  t.like(await Promise.all([on('2027-01-18'), on('2027-01-19')]), [{outcome: 'not-applicable'}, {outcome: 'breached'}])
-})
+quick(test)(
+  'an unexcused absence that began on 4 January breaches the 15-day rule on 19 January, but not on 18 January',
+  async (t) => {
+    const facts = {absentSince: '2027-01-04', absenceExcused: false, disciplinaryCaseOpenedOn: null}
+    const on = (asOf: string) =>
+      evaluateRule(loadBuiltInRuleCatalogue({modules}), 'civil-service/absence-over-15-days', {
+        asOf,
+        facts,
+        calendar: buildDefaultHolidayCalendar(),
+      })
+    t.like(await Promise.all([on('2027-01-18'), on('2027-01-19')]), [
+      {outcome: 'not-applicable'},
+      {outcome: 'breached'},
+    ])
+  },
+)
 
-test('an official accused after leaving must face an inquiry within a year, and a death stops only that person’s deadlines', async (t) => {
+test('an inquiry into a retired official is due within a year of their leaving, and the death of one accused removes only that person’s deadlines', async (t) => {
   const {taken, accused, colleague} = await office(t)
   const {clocks, put, him, accusedIds} = await taken({}, [accused, await colleague('ร่วม กระทำ')])
   const afterLeaving = async () =>

@@ -29,7 +29,7 @@ test('the cover sheet contains no text from the complaint', async (t) => {
   t.notRegex(text, new RegExp(`เรียกรับเงิน|ขอเงินก่อน|หัวหน้าฝ่าย|${telling}`))
 })
 
-test('a complainant’s first name is removed from their text, but a namesake’s is not', async (t) => {
+test('a complainant’s first name is redacted from the complaint’s text, but another person with the same first name is not', async (t) => {
   const {report, deps} = await setUpComplaintPortal(t)
   await report({
     ...namedComplainantInput,

@@ -151,7 +151,7 @@ test('the custodian can replace a named complainant’s lost code, which invalid
   )
 })
 
-test('a complaint entered from the centre’s letter can be reworded and withdrawn, and keeps its channel', async (t) => {
+test('a complaint entered from a Damrongtham centre letter can be reworded and withdrawn, but its intake channel cannot be changed', async (t) => {
   const {deps, officer, head} = await setUpComplaintPortal(t)
   const handed = {channel: 'damrongtham', letter: 'ศดธ. 12/2570', centreOn: '12/1/2570', handedBy: 'นายส่ง มอบดี'}
   const address = (await officer.post(entry, {...byPost, ...handed})).location ?? ''

@@ -315,7 +315,7 @@ test('staff cannot edit text that a complainant wrote, and only the user who rev
   t.like((await open()).facts, [{value: 'นางสมศรี ร้องจริง'}, {value: '0822222222'}])
 })
 
-test('a correction deletes no evidence', async (t) => {
+test('an inquiry’s chair cannot delete an evidence file through the correction form', async (t) => {
   const {chair, address, latest} = await underWay(t)
   const evidence = {onDay: '15/1/2570', item: 'บัญชี', from: 'ธนาคาร', form: 'copy'}
   await chair.upload(`${address}/steps/new/evidence`, evidence, {...signedScanUpload, field: 'files'})

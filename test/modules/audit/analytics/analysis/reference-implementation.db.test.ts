@@ -202,7 +202,7 @@ quick(test)('the serial part of a document number is found in any position', (t)
   t.is(read('91000000000000000007', '91000000000000000009'), '0:7 0:9')
 })
 
-test('accumulated depreciation and allowances are expected to have a credit balance', async (t) => {
+test('the abnormal balance test expects accumulated depreciation and allowance accounts to have a credit balance', async (t) => {
   const rows = [
     {account: '1206010103', description: 'ค่าเสื่อมราคาสะสม - ครุภัณฑ์สำนักงาน', amount: -900_00},
     {account: '1102050123', description: 'ค่าเผื่อหนี้สงสัยจะสูญ', amount: 50_00},

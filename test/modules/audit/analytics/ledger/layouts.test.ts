@@ -161,7 +161,7 @@ test('a สขร.1 workbook with monthly sheets is read without its page header
   t.deepEqual(brief, [expected, expected, expected])
 })
 
-test('a cell with several winning bidders gives one row for each, and ambiguous values are marked as unread', (t) => {
+test('a cell with several winning bidders is split into one row per bidder, and ambiguous amounts and dates are marked as unreadable', (t) => {
   const {brief} = read([
     monthly,
     `${bought}|1. ร้าน ก 1,480 บาท\n2. สมใจ 300 บาท|ต่ำสุด|7/2569 ลว 3/11/68\n8/2569 ลว 4/11/68`,

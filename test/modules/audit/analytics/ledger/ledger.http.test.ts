@@ -83,7 +83,7 @@ test.serial(
 )
 
 test.serial(
-  'a ledger import waits for answers about unknown columns, is reread with them, and can be deleted completely',
+  'a ledger import with unknown columns waits until the user maps them, parses the file again with that mapping, and can be deleted with its rows and file',
   async (t) => {
     const {deps, client, page, send, stored} = await desk(t)
     const path = await send(workbookWithLayouts(replaceTableTexts(payments(3), {จำนวนเงิน: 'ที่จ่ายไป'})))
@@ -154,29 +154,32 @@ once(
   },
 )
 
-once('each e-GP row uses its best available date column, regardless of saved choices for another file', async (t) => {
-  const {deps, client, page, send, tie} = await desk(t)
-  const row = (at: number) => buildProcurementExportRow({name: 'ซื้อโต๊ะ', seller: 'ร้าน ก', baht: 300_000}, at)
-  const [announced, entered, signed] = [8, 13, 24]
-  const rows = [
-    row(0).with(announced, '-'),
-    row(1).with(announced, 'ไม่ประกาศ'),
-    row(2).with(announced, '-').with(signed, '-'),
-    row(3).with(entered, '-').with(signed, '-'),
-    row(4).with(signed, '31 พ.ย. 68'),
-  ]
-  const file = Buffer.from([egpHeadings2569, ...rows].join('\n'))
-  const daysOf = async (path: string) =>
-    (await page(path)).rows.items.map(({cells}: {cells: {text: string}[]}) => cells[2]?.text)
-  const first = await send(file)
-  await answerImportQuestions(client, first, {วันที่ประกาศจัดซื้อจัดจ้าง: 'day', วันที่ลงนามในสัญญา: 'unread'})
-  await runJobs(deps)
-  t.is((await daysOf(first))[4], '1 ต.ค. 2568', 'an answer holds for its own file')
-  const path = await send(file)
-  t.deepEqual(await daysOf(path), ['3 พ.ย. 2568', '4 พ.ย. 2568', '2 ต.ค. 2568', '1 ต.ค. 2568', 'อ่านไม่ได้: 31 พ.ย. 68'])
-  t.regex((await client.get(path)).text, /2 แถวที่ไม่มีวันที่ลงนาม/)
-  await tie(path, {differenceReason: 'ไม่มียอดคุม'})
-  const {location} = await client.post(`${path}/tests/splitting`, {limit: '500000', least: '50000', days: '7'})
-  await runJobs(deps)
-  t.regex((await page(location ?? '')).counts, /พบ 2 กลุ่ม 4 แถว/)
-})
+once(
+  'each row of a government procurement (e-GP) export takes its date from the best column that has one, ignoring column mappings saved for another file',
+  async (t) => {
+    const {deps, client, page, send, tie} = await desk(t)
+    const row = (at: number) => buildProcurementExportRow({name: 'ซื้อโต๊ะ', seller: 'ร้าน ก', baht: 300_000}, at)
+    const [announced, entered, signed] = [8, 13, 24]
+    const rows = [
+      row(0).with(announced, '-'),
+      row(1).with(announced, 'ไม่ประกาศ'),
+      row(2).with(announced, '-').with(signed, '-'),
+      row(3).with(entered, '-').with(signed, '-'),
+      row(4).with(signed, '31 พ.ย. 68'),
+    ]
+    const file = Buffer.from([egpHeadings2569, ...rows].join('\n'))
+    const daysOf = async (path: string) =>
+      (await page(path)).rows.items.map(({cells}: {cells: {text: string}[]}) => cells[2]?.text)
+    const first = await send(file)
+    await answerImportQuestions(client, first, {วันที่ประกาศจัดซื้อจัดจ้าง: 'day', วันที่ลงนามในสัญญา: 'unread'})
+    await runJobs(deps)
+    t.is((await daysOf(first))[4], '1 ต.ค. 2568', 'an answer holds for its own file')
+    const path = await send(file)
+    t.deepEqual(await daysOf(path), ['3 พ.ย. 2568', '4 พ.ย. 2568', '2 ต.ค. 2568', '1 ต.ค. 2568', 'อ่านไม่ได้: 31 พ.ย. 68'])
+    t.regex((await client.get(path)).text, /2 แถวที่ไม่มีวันที่ลงนาม/)
+    await tie(path, {differenceReason: 'ไม่มียอดคุม'})
+    const {location} = await client.post(`${path}/tests/splitting`, {limit: '500000', least: '50000', days: '7'})
+    await runJobs(deps)
+    t.regex((await page(location ?? '')).counts, /พบ 2 กลุ่ม 4 แถว/)
+  },
+)

@@ -134,7 +134,7 @@ test('a row with an unreadable cell stays in the population and keeps the cell�
   t.deepEqual([total, unreadCount], [30_000, 3])
 })
 
-test('all spellings of a payee’s name get the same party number', (t) => {
+test('different spellings of one payee’s name are assigned the same payee number (`partyNo`)', (t) => {
   const names = ['หจก. ริมโขง การค้า', 'ห้างหุ้นส่วนจำกัด ริมโขงการค้า', 'บริษัท มุกดา จำกัด', 'บจก.มุกดา', 'มุกดาวัสดุ']
   const {rows} = read('payments', head, ...names.map((name, at) => [at, '5/10/2569', name, 100]))
   t.deepEqual(
@@ -193,7 +193,7 @@ test('subtotal rows are skipped, but an ordinary amount without a date, number o
   t.deepEqual([balances.rowCount, balances.total], [2, 500_00])
 })
 
-test('an advance’s date is not taken from the date column under the repayment heading', (t) => {
+test('in a ledger of cash advances, a row’s date is the date of the advance and not the date of its repayment', (t) => {
   const {rows, asked} = readGrouped(
     'advances',
     4,

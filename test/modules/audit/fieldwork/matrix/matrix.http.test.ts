@@ -109,7 +109,7 @@ test('deleting all rows of an approved risk and control matrix is an unapproved 
   t.regex(JSON.stringify((await readPageJson(head, address)).gate.blocks), /ตารางความเสี่ยง/)
 })
 
-test('a programme signed without a matrix stays signed, and no later step requires a matrix', async (t) => {
+test('a work programme signed without a risk and control matrix stays signed, and the audit report does not require a matrix', async (t) => {
   const {deps, head, aide, aideId, base, address: path, approve, bring} = await setUpEngagementWithRiskMatrix(t)
   await postAndAssertAccepted(t, aide, `${base}/procedures`, procedureInput({officialId: aideId}))
   await approve()

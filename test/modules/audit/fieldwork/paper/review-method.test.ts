@@ -57,7 +57,7 @@ test('appointing a working paper’s own preparer as peer reviewer does not turn
   )
 })
 
-test('no review method is available before the preparer has signed, and each gives that reason', (t) => {
+test('before the preparer signs a working paper, every review method is unavailable with the reason "not prepared"', (t) => {
   const ways = listReviewMethodStatuses(asked({preparedOn: null}))
   t.true(ways.every(({open, reason}) => !open && reason.key === 'reviewWay.closed.notPrepared'))
 })

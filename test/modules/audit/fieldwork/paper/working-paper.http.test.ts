@@ -100,7 +100,7 @@ test('when two users edit one working paper, the second sees both texts and neit
   t.is((await chief.client.postJson(`${path}/edit`, {...seen})).status, 409)
 })
 
-test('a procedure of the programme leads to its working paper, with its subject and purpose filled in', async (t) => {
+test('a procedure in the work programme links to a new working paper form that is prefilled with the procedure’s subject and purpose', async (t) => {
   const {auditor, papers, read} = await workingPaperOffice(t)
   const programme = papers.replace('/papers', '/programme')
   const labels = {subject: 'เงินยืม', purpose: 'ให้ทราบว่าส่งใช้ทันกำหนด', what: 'ตรวจทะเบียนคุม'}

@@ -254,7 +254,7 @@ test('a programme approved with an unassigned procedure takes effect as soon as 
   t.is(await state(), 'programme-approved')
 })
 
-test('a programme approved before the audit notice was sent is put into effect manually afterwards', async (t) => {
+test('a work programme approved before the audit notice is sent does not advance the engagement until an auditor puts the programme into effect', async (t) => {
   const {head, aide, aideId, base, notify, state} = await setUpEngagementWithTeam(t)
   await postAndAssertAccepted(t, aide, `${base}/procedures`, procedureInput({officialId: aideId}))
   await postAndAssertAccepted(t, aide, `${base}/submission`)

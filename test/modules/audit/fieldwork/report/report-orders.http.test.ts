@@ -90,7 +90,7 @@ test('an amended report and its covering letter show an extended deadline, and o
   t.regex(await printed('print?edition=1'), /12 กุมภาพันธ์.*ให้เรียกเงินคืน/)
 })
 
-test('if a finding’s deadline is extended after the governor signs an order on paper but before that signature is entered, entering it raises an alert', async (t) => {
+test('entering an order that the governor signed on paper raises an alert if the finding’s deadline was extended between the signing and the entry', async (t) => {
   const {pen, alerts, days, extend, turnTo} = await proposed(t)
   turnTo('2027-01-19')
   await extend('30/4/2570')

@@ -160,7 +160,7 @@ test('signing off while saving is rejected for API tokens and for incomplete wor
   )
 })
 
-test('a form field is not labelled as optional if a later stage of the audit requires its value', async (t) => {
+test('a form field that a later audit stage requires is labelled as required later, not as optional', async (t) => {
   const {auditor, engagement} = await officeAt(t, 'fieldwork')
   const needed = {
     plan: ['scope'],

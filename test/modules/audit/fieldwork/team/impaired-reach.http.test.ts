@@ -25,7 +25,7 @@ async function inCharge(t: ExecutionContext) {
   return {...office, finding, tort, impair}
 }
 
-test('an auditor with an impairment loses all access to their tort case, both before and after it is handed over', async (t) => {
+test('an auditor who is no longer independent of an agency loses all access to its tort case, both before and after the case is reassigned', async (t) => {
   const {deps, unit, staff, auditor, chief, tort, impair} = await inCharge(t)
   const {id} = await deps.db.selectFrom('tortCase').select('id').executeTakeFirstOrThrow()
   const file = (await readPageJson(auditor, tort)).steps[0].files[0].href

@@ -161,7 +161,7 @@ test('auditee roles cannot read auditor records, and the list and the detail pag
     }
 })
 
-test('the page of auditors costs the same few queries however many there are', async (t) => {
+test('the number of queries for the list of auditors does not grow with the number of auditors', async (t) => {
   const {deps, unit, sign, head} = await office(t)
   const chief = await sign('chief-auditor', head)
   await chief.get(list)

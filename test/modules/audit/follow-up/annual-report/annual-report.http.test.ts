@@ -145,7 +145,7 @@ test('a planned audit is listed with its outcome, and does not count as opened u
   t.like((await readPageJson(chief, report)).figures, unbegun)
 })
 
-test('an annual report that the governor acknowledged before newer kinds of figures were introduced stays unchanged when audit records change', async (t) => {
+test('an acknowledged annual report stored by an earlier release, without the newer figures, stays unchanged when audit records change', async (t) => {
   const {deps, chief, governor, bring} = await engagementReadyForReport(t)
   const report = await postAndAssertAccepted(t, chief, '/audit/annual-reports', {year: '2570'})
   await postAndAssertAccepted(t, chief, `${report}/edit`, words())

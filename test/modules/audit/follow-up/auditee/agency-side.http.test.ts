@@ -243,7 +243,7 @@ test('the agency’s list says whether a finding’s date is for the response or
   t.is((await readPageJson(contact, '/audits')).findings[0].dueLabel, 'กำหนดแล้วเสร็จ')
 })
 
-test('an external finding without a response deadline shows its date as that of the corrective action', async (t) => {
+test('the auditee’s list labels an external finding’s due date as the corrective action deadline if the finding has no response deadline', async (t) => {
   const {auditor, contact, agency} = await setUpAuditedAgency(t)
   await postAndAssertAccepted(t, auditor, '/audit/findings/others', externalFindingInput(agency))
   t.is((await readPageJson(contact, '/audits')).findings[0].dueLabel, 'กำหนดแล้วเสร็จ')

@@ -168,7 +168,7 @@ test('importing the findings export recognises both external and internal findin
   t.like(await followToImportPreview(client, sent), {taken: 0, questions: {length: 0}, rows: {known: [2, 3]}})
 })
 
-test('the import of findings accepts the heading that earlier exports gave to the severity', async (t) => {
+test('the findings import accepts the severity column’s former heading, which exports of earlier releases used', async (t) => {
   const {auditor, agency} = await setUpAuditedAgency(t)
   await postAndAssertAccepted(t, auditor, others, externalFindingInput(agency))
   const {client} = auditor

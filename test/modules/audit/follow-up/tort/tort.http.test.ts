@@ -232,7 +232,7 @@ test('time limits come from the office’s settings, and the page states this', 
   t.regex(JSON.stringify((await readPageJson(auditor, '/')).days), /23 มกราคม[^\]]*ส่งสำนวนให้กระทรวงการคลัง/)
 })
 
-test('damage in the audit unit’s own finding is tracked once the finding is issued, even after it is closed', async (t) => {
+test('an internal finding with a damage amount is listed among the tort cases once it is issued, and stays listed after it is closed', async (t) => {
   const {auditor, add, issued, answered, rowOf} = await setUpAuditedAgency(t)
   const listed = async () => (await readPageJson(auditor, '/audit/torts')).items.map(({href}: {href: string}) => href)
   const harmless = await add()

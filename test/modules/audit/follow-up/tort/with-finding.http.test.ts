@@ -49,7 +49,7 @@ for (const [how, payload] of [
   ['withdraws', /มีการถอนข้อตรวจพบซึ่งเป็นที่มาของเรื่องนี้แล้ว/],
   ['amends', /ข้อตรวจพบซึ่งเป็นที่มาของเรื่องนี้ได้รับการแก้ไข และไม่ได้ระบุความเสียหาย/],
 ] as const)
-  test(`a tort case warns that it has lost its basis when the audit unit ${how} the finding`, async (t) => {
+  test(`a tort case shows a warning when the audit unit ${how} its finding so that the finding no longer establishes any damage`, async (t) => {
     const office = await setUpFindingResponses(t)
     const {auditor, chief, governor} = office
     const id = await office.issued({damage: '5,000'})

@@ -316,7 +316,7 @@ test('a conflicting edit shows both users’ values, and can then be resubmitted
   t.is((await read(auditor, path)).matrix.rows[0].what, 'ตกลงกันแล้ว')
 })
 
-test('a form that is sent twice has one effect', async (t) => {
+test('submitting the plan form or the plan item form twice creates only one record', async (t) => {
   const office = await setUpAuditOffice(t)
   const {auditor} = office
   const submission = newId()

@@ -312,7 +312,7 @@ test('the printout of a plan that was approved on paper does not list last year�
   t.notRegex(await paperOf(auditor, next), /ยังไม่ได้ยกมา/)
 })
 
-test('three forms produce a complete draft plan from the long-term plan, the risk scores and last year’s audits', async (t) => {
+test('a complete draft plan is generated from the long-term plan, the risk scores and last year’s audits by submitting only three forms', async (t) => {
   const office = await yearEnding(t)
   const {chief, auditor, agency} = office
   await office.reportRoads()

@@ -102,7 +102,7 @@ test('audits are planned in the same months as last year until those months are 
   )
 })
 
-test('an auditor who has left or is barred adds nothing to the capacity', (t) => {
+test('an auditor who has left or is barred from an audit is not counted in the capacity available for that audit', (t) => {
   const monthsOf = (departure: number | null, barred: string[]) =>
     assignAuditsToMonths(unitWith([null, departure]), [[audit('audit', 30, {isUrgent: true, barred})]]).get('audit')
       ?.months

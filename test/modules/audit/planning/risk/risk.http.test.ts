@@ -96,7 +96,7 @@ const basis = (fromYear: string, more: Record<string, string | string[]> = {}) =
   ...more,
 })
 
-test('planning criteria for a later year apply to scores, risk levels and remit only from that year on', async (t) => {
+test('planning criteria set for a later year affect risk scores, risk levels and which areas the unit may audit only from that year on', async (t) => {
   const {chief, auditor, id, road} = await scored(t)
   const agency = id('สำนักงานคลังจังหวัดมุกดาหาร')
   const later = await postAndAssertAccepted(t, auditor, '/audit/universe', auditableInput(agency, {year: '2573'}))

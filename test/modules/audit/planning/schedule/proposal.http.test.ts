@@ -97,7 +97,7 @@ test('the proposal schedules an audit after its auditor’s cooling-off period e
   await postAndAssertAccepted(t, chief, page.action, acceptScheduleInput(page))
 })
 
-test('nobody is proposed both to advise an agency and to audit it', async (t) => {
+test('the proposed schedule never assigns one auditor to both a consulting engagement and an audit of the same agency', async (t) => {
   const {chief} = await setUpUnscheduledAuditPlan(t, {items: 2, auditors: 3}, (at, agencyId) => ({
     agencyId,
     kind: at ? 'consulting' : 'financial',
@@ -168,7 +168,7 @@ test('the proposal explains why an audit cannot be scheduled, and reports an inv
     t.is((await chief.client.get(`/audit/schedule/proposal?year=${year}`)).status, 200)
 })
 
-test('a team is scheduled in one form, on the first days when all are free', async (t) => {
+test('the scheduling form finds the first dates on which the whole team is free, and schedules all members in one submission', async (t) => {
   const {deps, chief, head, other, what} = await setUpUnscheduledEngagement(t)
   await postAndAssertAccepted(t, chief, leaves, ill(head, '2/11/2570', '2/11/2570'))
   await postAndAssertAccepted(t, chief, leaves, ill(other, '8/11/2570', '9/11/2570'))

@@ -40,7 +40,7 @@ async function chart(t: ExecutionContext) {
   }
 }
 
-test('undoing the move of a notified audit restores the whole team’s slots, and no letter about new dates is due', async (t) => {
+test('undoing the rescheduling of an announced audit restores the whole team’s dates, and no longer prompts for a letter about new dates', async (t) => {
   const {chief, engagement, head, other, place, moveFirst, save, days} = await chart(t)
   await place(head, november(1, 5))
   await place(other, november(3, 5))
@@ -97,7 +97,7 @@ test('undo is rejected for an ordinary auditor, for invalid input, and if the sl
   t.like(await slots(), [{officialId: head}])
 })
 
-test('only the head of the unit gets the chart’s editor, and only in the view by auditor', async (t) => {
+test('only the chief auditor can edit the Gantt chart, and only when the chart is grouped by auditor', async (t) => {
   const {chief, auditor, engagement} = await setUpUnscheduledEngagement(t)
   t.like((await readPageJson(chief, schedule2571Path)).timeline.editor.works, [
     {value: `engagement.${idFromPath(engagement)}`},

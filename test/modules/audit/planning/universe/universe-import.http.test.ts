@@ -93,7 +93,7 @@ test('applying an import adds each new row once and skips the rejected rows', as
   t.notRegex(after.text, /application"/)
 })
 
-test('an import that is discarded leaves nothing behind', async (t) => {
+test('discarding an import deletes its preview and adds no auditable areas, and users outside the audit unit cannot access the import', async (t) => {
   const {auditor, staff} = await setUpAuditOffice(t)
   const {address} = await preview(t, auditor, await fileOf([row('หนึ่ง')]))
   const outsider = await staff('hr-head', 'ฝ่ายบุคคล')

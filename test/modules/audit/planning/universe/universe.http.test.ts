@@ -178,7 +178,7 @@ test('paging lists every auditable area once, sorted by agency and name', async 
   t.regex(html.text, /after&#x3D;[^"]*" rel="next"/)
 })
 
-test('the export holds exactly what the list shows, and a formula in a name is text', async (t) => {
+test('the export contains exactly the rows of the filtered list, and a name that looks like a formula is exported as text', async (t) => {
   const {chief, add} = await universe(t)
   await add({name: '=HYPERLINK("http://x")', kind: 'vehicles', budgetSource: '', lastAuditedOn: '1 ต.ค. 2568'})
   const road = await add({name: 'โครงการถนน', budget: '1,234.50'})
@@ -287,7 +287,7 @@ test('the filters are served as a full page, or as a fragment for an htmx reques
   t.regex(part.text, /<details class="list-filters" id="filters" open>/)
 })
 
-test('the export’s plain filename parameter is the real file name when that name is ASCII', async (t) => {
+test('the export’s Content-Disposition header has the real file name if it is ASCII, and otherwise a fallback name plus a UTF-8 name', async (t) => {
   const {chief} = await setUpAuditOffice(t)
   const named = async (lang: string) =>
     (await chief.client.get(`${list}/export.xlsx?year=2571&lang=${lang}`)).headers.get('content-disposition') ?? ''

@@ -47,7 +47,7 @@ test('the auditee sees an amendment only after a second person issues it, togeth
   t.regex(report, /9 รายการ.*แก้ไขเพิ่มเติมเป็นฉบับที่ 2.*พบใบสำคัญเพิ่ม 3 รายการ.*เรียกคืน 9,000 บาท/)
 })
 
-test('an amendment restarts the auditee’s response period, and without a new response the report shows the earlier objection', async (t) => {
+test('amending a finding restarts the auditee’s response period, and the report shows the earlier objection if no new response arrives', async (t) => {
   const office = await setUpFindingResponses(t)
   const {deps, contact, auditor, governor, blocks} = office
   const [id = '', unanswered = ''] = await office.several('หนึ่ง', 'สอง')

@@ -382,7 +382,7 @@ test('no sequence of actions closes an unverified finding, verifies one that may
   )
 })
 
-test('the findings are exported by a job', async (t) => {
+test('exporting the findings starts a background job, whose page links to the finished file', async (t) => {
   const {deps, auditor, issued} = await setUpAuditedAgency(t)
   await issued()
   const job = await postAndAssertAccepted(t, auditor, '/audit/findings/export', {form: 'xlsx', list: ''})
