@@ -47,7 +47,7 @@ test('only the current year’s pages link to unfinished work from earlier years
   }
 })
 
-test('on 1 October every unfinished audit is in the list, the schedule and the overview', async (t) => {
+test('when a new fiscal year starts on 1 October, every unfinished audit still appears in the list, the schedule and the overview', async (t) => {
   const {deps, read} = await provinceOn(t, '2027-10-01')
   const all = await deps.db.selectFrom('engagement').select(['id', 'state']).execute()
   const pathsOf = (rows: typeof all) => rows.map(({id}) => `/audit/engagements/${id}`).sort()

@@ -15,7 +15,7 @@ import {allTestFiles} from './support/test-files.ts'
 
 const files = allTestFiles()
 
-test('a test’s file name and marks determine which part of the suite runs it', (t) => {
+test('a test’s file name and tags, such as quick or slow, determine which part of the suite runs it', (t) => {
   const cases: [file: string, marks: TestCategoryTag[], part: TestSuitePart, onMariadb?: TestSuitePart][] = [
     ['test/lib/a.test.ts', [], 'quick'],
     ['test/lib/a.test.ts', ['slow'], 'embedded'],

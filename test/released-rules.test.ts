@@ -94,7 +94,7 @@ test('every released rule test case still gets its released outcome, except for 
   t.is(releases[2]?.rules.flatMap(({cases}) => cases).length, 1257)
 })
 
-test('facts in an older release’s format are validated, and current facts take precedence over them', async (t) => {
+test('rule inputs in an older release’s format are still validated and evaluated, and inputs in the current format take precedence', async (t) => {
   const former = {independenceConfirmedOn: '2026-10-15'}
   t.like(await evaluateFacts(independence, former), {outcome: 'met', dueOn: null, nextOn: '2027-10-15'})
   for (const facts of [{independenceConfirmedOn: '2569-10-15'}, {...former, typo: 1}, {...former, doneOn: null}, null])
@@ -232,7 +232,7 @@ test('importing an old rule file fails if its conditions were in no release or t
   )
 })
 
-test('an office’s confirmation of a rule stays valid for an equivalent edition, and lapses for any other', (t) => {
+test('an office’s confirmation of a rule’s legal citation stays valid for an equivalent version of the rule, and lapses for any other version', (t) => {
   const content = JSON.stringify({kind: 'confirm', instrument: 'ระเบียบ', clause: 'ข้อ 1', reviewBy: '2030-09-30'})
   for (const [ruleId, [released = '']] of Object.entries(equivalentRuleFingerprints)) {
     const certaintyAfter = (fingerprint: string) => {

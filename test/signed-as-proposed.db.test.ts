@@ -194,7 +194,7 @@ async function hasChange({deps, shows, isNew}: Waiting) {
 }
 
 for (const [name, propose] of Object.entries(kinds)) {
-  test(`${name} can be signed on screen only after the request is updated with the changed data`, async (t) => {
+  test(`if its data changes while approval is pending, ${name} can be signed on screen only after the request is updated`, async (t) => {
     const waiting = await propose(t)
     const {paper, answer} = await changed(t, waiting)
     t.is((await waiting.signer.post(`${paper}/signature`, answer)).status, 409)
@@ -204,7 +204,7 @@ for (const [name, propose] of Object.entries(kinds)) {
     t.true(await hasChange(waiting))
   })
 
-  test(`${name} takes effect as it was signed on paper, and creates a task to amend it`, async (t) => {
+  test(`if its data changes while approval is pending, ${name} takes effect as it was signed on paper, and creates a task to amend it`, async (t) => {
     const waiting = await propose(t)
     const {deps, office, second = waiting.signer} = waiting
     const {paper, answer} = await changed(t, waiting)

@@ -29,7 +29,7 @@ async function inRoom(t: ExecutionContext) {
   return {...office, ...docket, room: meeting, item, signersPage}
 }
 
-test('the penalty is taken from the resolution, whose text is shown to the governor but not to the accused', async (t) => {
+test('a penalty must match the committee’s resolution, whose text is shown to the governor but not to the accused', async (t) => {
   const {room, item, send, take, sign, page, officer, signersPage} = await inRoom(t)
   await room.resolve(item, {text: 'ให้ลงโทษปลดออกจากราชการ ตามคำให้การของพยานปากเอก'})
   t.deepEqual(listInvalidFields(await send('resolved', {guilt: 'serious', penalty: 'ไล่ออก'})), ['penalty'])
@@ -258,7 +258,7 @@ test('a delegation or acting appointment cannot reuse another order’s number, 
   t.is((await record('มท 2/2570')).status, 201)
 })
 
-test('an alternative penalty after a defeated motion needs its own vote, even in a correction', async (t) => {
+test('when a penalty motion is defeated, a different penalty cannot be recorded as the outcome without its own vote, even by correcting the vote', async (t) => {
   const {secretary, room, item, page} = await inRoom(t)
   await secretary.postJson(`${item}/opening`, {})
   const formAt = async (path: string) => (await secretary.getJson(`${item}/${path}`)).json().form

@@ -25,7 +25,7 @@ test('the chief auditor is alerted to a withdrawn docket and can reinstate it fo
   t.regex(String(await readOpenAlertTexts(head)), /คืนสถานะแฟ้ม/)
 })
 
-test('reinstating a docket does not restore an order whose number has been reused, even if an earlier release withdrew it', async (t) => {
+test('reinstating a withdrawn docket does not restore an order whose number has been reused, even if an older Mukda release recorded the withdrawal', async (t) => {
   const {deps, minor, head, file} = await setUpDisciplinaryDecisionOffice(t)
   const {address, fromPaper, page} = await minor()
   const {state} = await page()

@@ -83,7 +83,7 @@ test('a general delegation gives no access to a docket’s approval request, whi
   }
 })
 
-test('an open docket moves to another case manager while the head of HR position is vacant, and returns to its next holder', async (t) => {
+test('an open docket moves to another case manager while the head of HR position is vacant, and then to the next head of HR', async (t) => {
   const {docket, colleague, appoint, dismiss, head, chief, deps} = await changing(t)
   const {address} = await docket()
   await dismiss(head)

@@ -115,7 +115,7 @@ test('the agreed method of combining agencies’ results is enforced in the resu
   t.regex(await fetchPageHtml(hr, report), outdatedNoticePattern, 'by a report that came late')
 })
 
-test('agencies’ results cannot be combined automatically without an agreed method, and an agency’s correction marks the province’s typed result as outdated', async (t) => {
+test('agencies’ results cannot be combined automatically without an agreed method, and an agency’s correction marks the province’s manually entered result as outdated', async (t) => {
   const {hr, governor, report, send, reopen, correct} = await cascaded(t, '')
   t.is((await postResultsGrid(hr, report, {rollUp1: 'sum'})).status, 422)
   await postResultsGrid(hr, report, {value1: '41'})

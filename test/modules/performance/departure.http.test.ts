@@ -60,7 +60,7 @@ test('a retired head’s unscored appraisals go to the superior and then to the 
   await postWithCurrentVersion(t, governor, `${scored}/review`, {agrees: 'yes'})
 })
 
-test('a head who has moved reads neither the open nor the scored forms of his former office', async (t) => {
+test('a unit head who has transferred can no longer read the unscored or scored appraisal forms of the former office', async (t) => {
   const {deps, head, official, colleague, id, form, score, move, night} = await endedRound(t)
   await score(head.client, colleague)
   await deps.db
@@ -177,7 +177,7 @@ test('a draft agreement is submitted in the name of the successor of a head who 
   t.notRegex(text, /เกษม/)
 })
 
-test('a submitted agreement is not concluded in the name of a head who left before it was signed', async (t) => {
+test('a submitted agreement cannot receive its final signature if the agency head named in it left office before signing', async (t) => {
   const office = await draftOfPredecessor(t)
   const {hr, head, governor, path, retire} = office
   const paper = await postWithCurrentVersion(t, hr.client, `${path}/proposal`, {})

@@ -19,7 +19,7 @@ async function toldIn(deps: Deps, subject: string) {
   return rows.map(({type, body}) => ({type, ...JSON.parse(body)}))
 }
 
-test('the history of an agreement names a changed indicator, with what changed and nothing else', async (t) => {
+test('after an indicator is edited, the agreement’s history shows the indicator’s name and only the fields that changed', async (t) => {
   const {deps, hr, drafted} = await setUpAgreementOffice(t)
   const path = await drafted()
   const [first = {}] = agreementIndicatorInputs

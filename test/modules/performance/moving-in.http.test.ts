@@ -2,7 +2,7 @@ import test from 'ava'
 import {enterExistingAgreement} from '../../support/moving-in/yearly.ts'
 import {setUpEmptyInstallation} from '../../support/new-office.ts'
 
-test('the head of HR of a new office enters a signed agreement in five forms, and corrects its date of signature', async (t) => {
+test('in a new installation, the head of HR can enter an already signed agreement with five form submissions, and then correct its signing date', async (t) => {
   const {deps, as, start, addUnits} = await setUpEmptyInstallation(t, {today: '2027-01-25'})
   await start()
   await addUnits()

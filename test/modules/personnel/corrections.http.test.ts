@@ -53,7 +53,7 @@ test('the abolition of a position can be redated or withdrawn, and an earlier hi
   t.is(await submitWithReason(hr, `${at}/mistake`, {manner: 'withdraw'}), 422)
 })
 
-test('withdrawing an answered OCSC letter first removes its answer, and a second withdrawal removes the letter', async (t) => {
+test('withdrawing an answered Civil Service Commission letter first removes its answer, and a second withdrawal removes the letter', async (t) => {
   const {deps, hr} = await setUpPersonnelOrderOffice(t)
   const at = (await hr.post('/personnel/liaison/letters/new', {number: 'นร 1', title: 'สำรวจ', datedOn: '5/1/2570'}))
     .location
@@ -120,7 +120,7 @@ async function withdrawLatest({deps, hr, official}: Desk, table: 'officialPostin
 const posted = {postingManner: 'change', postingSince: '5/1/2570', positionSince: '5/1/2570'}
 const withStatus = (status: string, statusSince = '5/1/2570') => ({status, statusSince, statusManner: 'change'})
 
-test('withdrawing a posting restores the official’s former unit, its access rights and the search results', async (t) => {
+test('withdrawing an official’s posting restores the former unit, and updates who can read the personnel file and what search finds', async (t) => {
   const desk = await setUpPersonnelOrderOffice(t)
   const {hr, as, official, named, treasury, file} = desk
   const unitId = named('สำนักงานจังหวัดมุกดาหาร').id
@@ -191,7 +191,7 @@ test('a unit merger can be withdrawn, and then so can the moves of its positions
   t.like(await file(), {unitId: treasury, positionId: id})
 })
 
-test('only the owner of a personnel file can withdraw its certification, and the previous certification remains', async (t) => {
+test('only the official can withdraw their confirmation that their personnel file is correct, and their previous confirmation remains', async (t) => {
   const {hr, as, official} = await setUpPersonnelOrderOffice(t)
   const owner = await as({officialId: official.id})
   const base = `/personnel/officials/${official.id}`

@@ -19,7 +19,7 @@ async function register(t: ExecutionContext) {
 
 const draft = {kind: 'salary', subject: 'เลื่อนเงินเดือน', effectiveOn: '1/4/2570'}
 
-test('the scans of a secret order are encrypted, also those attached before it became secret', async (t) => {
+test('the scans of a secret order are encrypted, including scans attached before the order became secret', async (t) => {
   const {deps, hr} = await register(t)
   const order = await postAcceptedForm(t, hr, '/personnel/orders', draft)
   await hr.upload(`${order}/scans`, {}, buildNamedPdfUpload('สำเนา ก่อน.pdf', 'file'))

@@ -192,7 +192,7 @@ test('a contract renewal order is subject to the same latest end date as a contr
   t.is((await hr.post(`${order}/proposal`, {route: 'governor'})).status, 422)
 })
 
-test('the forms of an official ask once to confirm an unusual salary, together with any other errors', async (t) => {
+test('the new-official and correction forms ask once to confirm an unusual salary, and show that question together with any other errors', async (t) => {
   const {hr, official, treasury, file} = await setUpPersonnelOrderOffice(t)
   const added = newOfficialInput(2, treasury, {salary: '218,100'})
   const answer = await hr.post('/personnel/officials', {...added, birthDate: ''})

@@ -129,7 +129,7 @@ quick(test)(
   },
 )
 
-test('for an official’s written request, the head of HR obtains the copy, limited to what the head of HR may read', async (t) => {
+test('when an official requests their personal data in writing, the head of HR produces the copy, which contains only data that the head of HR may read', async (t) => {
   const {accused: he, guardian, head, grant, colleague, deps} = await setUpDataProtectionOffice(t)
   const his = {...letter, from: 'official', applicant: he.name}
   t.deepEqual(

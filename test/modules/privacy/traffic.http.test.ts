@@ -107,7 +107,7 @@ test('only the administrator can export the traffic log for a period, and the tr
   t.regex((await governor.get(event)).text, /ส่งออกข้อมูลจราจรทางคอมพิวเตอร์[\s\S]*พนักงานเจ้าหน้าที่ขอ/)
 })
 
-test('an export of the log is recorded with its reason', async (t) => {
+test('the audit trail event for a traffic log export shows the governor the reason for the export', async (t) => {
   const {governor, admin, today, lineAt, ago} = await office(t)
   await lineAt(ago(1), 'นายดำ แดง')
   const reason = 'พนักงานเจ้าหน้าที่ขอ'

@@ -67,7 +67,7 @@ onceOf(test)(
   },
 )
 
-test('only the assessor can amend an external assessment, and the amendment can be sent once the governor has noted it', async (t) => {
+test('only the assessor can amend an external assessment, and the amendment can be sent once the governor has acknowledged it', async (t) => {
   const office = await setUpStartedPeerAssessment(t)
   const {chief, assessor, assessment: page, deps} = office
   async function sendLetter(sentLetter: string, status: number) {

@@ -185,7 +185,7 @@ test('the assessment report names its assessors', async (t) => {
   t.deepEqual(await named(own), [{label: 'ผู้ประเมิน', value: 'ผู้ตรวจสอบ'}])
 })
 
-test('the name of an assessor is corrected', async (t) => {
+test('a registered assessor’s name can be corrected', async (t) => {
   const {chief, register} = await setUpUnitUnderAssessment(t)
   const path = `${assessorsUrl}/${await register()}`
   await postAndAssertAccepted(t, chief, `${path}/edit`, assessorInput({name: 'นางพิมพ์ใจ รัตนากร', version: '1'}))

@@ -17,7 +17,7 @@ test("a standard's average includes scores of zero, and omits practices that are
   )
 })
 
-test('a score is low only below half of the highest score', (t) => {
+test('a practice’s score counts as low only if it is below half of the scale’s maximum', (t) => {
   const scale = {levels: [4, 3, 2, 1, 0].map((score) => ({score}))} as ScoringScale
   t.deepEqual(
     ['0', '1', '2', '4', 'na', null].filter((score) => isLowScore(score, scale)),

@@ -117,7 +117,7 @@ test('signers of a quality report are warned while an action in its improvement 
   t.notRegex(await readHtml(governor, await propose(t, chief, page)), warning)
 })
 
-test('the comparison shows a change as the difference of the rounded figures, skipping a received report without scores', async (t) => {
+test('the assessment comparison shows each change as the difference of the rounded scores, and skips an external report that has no scores', async (t) => {
   const {chief} = await setUpAuditOffice(t)
   await postAndAssertAccepted(t, chief, newReport, report)
   for (const year of ['2568', '2570']) {
@@ -272,7 +272,7 @@ test('a quality report with only one date labels it as the completion date, and 
   t.is((await compare(earlier.replace('30 มิ.ย.', '29 มิ.ย.')))?.length, 2, 'the frozen date and the current one')
 })
 
-test('the page of an assessment says that it shows a draft amendment until the governor notes it', async (t) => {
+test('an amended assessment’s page is labelled as a draft amendment until the governor acknowledges the amendment', async (t) => {
   const {chief, governor} = await setUpAuditOffice(t)
   const page = await postAndAssertAccepted(t, chief, newReport, report)
   const isDraft = async () => /ร่างฉบับแก้ไข/.test((await readPageJson(chief, page)).lead)

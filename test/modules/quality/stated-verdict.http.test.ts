@@ -94,7 +94,7 @@ test('an invalid received report shows all its errors, and a recommendation with
   await resubmitForm(t, chief, `${page}/received-report/withdrawal`, {}, 409)
 })
 
-test('a received report overrides the scores until it is withdrawn, and can be changed only by amendment once the governor has noted it', async (t) => {
+test('a report received from external assessors overrides the scores until it is withdrawn, and needs an amendment to change once the governor has acknowledged it', async (t) => {
   const {chief, governor, assessor, assessment: page} = await setUpStartedPeerAssessment(t)
   const input = {...report, kind: 'peer', completedOn: '5/1/2570'}
   await submitAllPracticeScores(t, assessor, page, '4')

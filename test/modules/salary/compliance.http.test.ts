@@ -50,7 +50,7 @@ test('a leave correction that stays within the eligibility limit appears in the 
   t.is((await readPageModel(office.hr, office.round)).toAmend, null)
 })
 
-test('an HR officer is not offered the amendment of his own increase', async (t) => {
+test('a compliance result does not offer an HR officer the link to amend their own salary increase', async (t) => {
   const office = await setUpSalaryRoundWithIssuedOrders(t)
   const {hr, as, deps, people, line} = office
   await office.score(['เอก ทดสอบ,50'])

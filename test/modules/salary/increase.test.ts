@@ -126,7 +126,7 @@ test('every increase matches a reference calculation to the satang, and never ex
   )
 })
 
-test('proposed increase percentages fit the budget minus the reserve and, unless one reaches the legal limit, each is as high as the budget and the next higher rating allow', (t) => {
+test('proposed increase percentages fit the budget minus the reserve, and are as high as the budget and the order of ratings allow unless one reaches the legal limit', (t) => {
   fc.assert(
     fc.property(fc.array(anyLine, {minLength: 1, maxLength: 30}), fc.nat(50), (lines, reservePercent) => {
       const rates = proposeRates({lines, reservePercent, grades, law})

@@ -235,7 +235,7 @@ test('a promotion recorded late that quotes the pre-increase salary is amended w
   t.is(await salaryOf(people.เอก.id), 2_849_000)
 })
 
-test('the payer list states each amount once, counts arrears through the order’s month, and notes officials who have left', async (t) => {
+test('the paying office’s list states each amount once, counts arrears through the order’s month, and notes officials who have left', async (t) => {
   const {deps, people, draft, issue, ordered, amend, save, payerList} = await setUpSalaryAmendmentOffice(t)
   const {round, order} = await draft('04')
   const paid = async () => (await payerList(`${round}/payer.xlsx`)).find((each) => /เอก/.test(each.ชื่อและนามสกุล))

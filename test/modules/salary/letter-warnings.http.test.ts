@@ -2,7 +2,7 @@ import test from 'ava'
 import {setUpSalaryAmendmentOffice} from '../../support/late-papers.ts'
 import {printedText} from '../../support/services/wording.ts'
 
-test('the signer of salary letters is warned of a result that must be amended', async (t) => {
+test('printed salary notification letters warn the signer if an official’s increase needs amending', async (t) => {
   const {deps, hr, draft, save, signOnPaper} = await setUpSalaryAmendmentOffice(t)
   const {order, special} = await draft('04')
   await signOnPaper(await save(`${order}/proposal`))

@@ -41,7 +41,7 @@ test('a recorded figure takes precedence over a manually entered one, even if th
   })
 })
 
-test('a manually entered figure contradicts the record only if it is higher than the recorded figure', (t) => {
+test('a manually entered leave or lateness figure is flagged as contradicting the leave records only if it is higher than the recorded figure', (t) => {
   const recorded = {leaveDays: 0, leaveTimes: 3, lateTimes: null} as RecordedLineFacts
   t.deepEqual(listAbsenceAnswersExceedingRecords(recorded, {leaveDays: 0.5, leaveTimes: 3, lateTimes: 9}), [
     'leaveDays',

@@ -10,7 +10,7 @@ import {energyOfficeName, readPageModel, setUpSalaryRoundOffice} from '../../sup
 const move = async (hr: Client, {id}: {id: string}, statusSince: string, status = 'รับราชการที่อื่น') =>
   (await postOfficialCorrection(hr, id, {status, statusManner: 'change', statusSince})).status
 
-test('an official who moves out on the increase date still gets the increase, and the payer list notes the move', async (t) => {
+test('an official who moves out on the increase date still gets the increase, and the paying office’s list notes the move', async (t) => {
   const {people, ordered, draft, issue, payerList} = await setUpSalaryAmendmentOffice(t)
   await ordered(people.เอก.id, 'move-out', '1/4/2570', {otherOffice: 'สำนักงานพลังงานจังหวัดนครพนม'})
   const {round, order} = await draft('04')
@@ -119,7 +119,7 @@ async function lateMoves(t: ExecutionContext) {
   return {...office, round, pool, ofLeaver, ofNewcomer, budgetIn}
 }
 
-test('separately drafted amendments of one department each print the budget that results from all of them', async (t) => {
+test('two draft salary amendments for one department each print the budget totals that result from both amendments', async (t) => {
   const {pool, ofLeaver, ofNewcomer, budgetIn, issue, text} = await lateMoves(t)
   const [budget, used] = (await budgetIn(ofNewcomer)) ?? []
   t.deepEqual(await budgetIn(ofLeaver), [budget, used])
@@ -134,7 +134,7 @@ test('a draft amendment’s budget excludes another amendment once that one is d
   t.notDeepEqual(await budgetIn(ofNewcomer), before)
 })
 
-test('the payer list stops the increase of an official who had moved out, and a newcomer’s first letter is not marked as a replacement', async (t) => {
+test('the paying office’s list stops and reclaims the increase of an official who had moved out, and a newcomer’s first letter is not marked as a replacement', async (t) => {
   const {round, ofLeaver, issue, payerList, text} = await lateMoves(t)
   await issue(ofLeaver)
   const row = (await payerList(`${round}/payer.xlsx`)).find((each) => each.ชื่อและนามสกุล.includes('เอก'))

@@ -118,7 +118,7 @@ for (const place of ['appraisal', 'salary'] as const)
     for (const page of [path, round]) t.regex(JSON.stringify((await readPageModel(hr, page)).facts), /มีข้อสังเกต/)
   })
 
-test('a score that is corrected in the personnel file changes the result and asks for an amendment', async (t) => {
+test('correcting a score in the personnel file updates the appraisal, and lists the official’s salary increase as needing amendment', async (t) => {
   const office = await setUpSalaryRoundWithIssuedOrders(t)
   const {deps, hr, people, save} = office
   const correction = `${(await entryOf(office, people.เอก.id)).path}/correction`

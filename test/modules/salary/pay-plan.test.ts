@@ -36,12 +36,12 @@ test('a salary is in force from its start date, and the last recorded row of a d
   t.is(findRowValidOn(rows.slice(1), '2027-03-31'), undefined)
 })
 
-test('the pay plan of an increase has a single salary period if no later salary exists or the later salary was cancelled', (t) => {
+test('the salary timeline of an increase has a single period if no later salary exists or the later salary was cancelled', (t) => {
   t.deepEqual(planWith(), {steps: [firstStep], nextOn: null})
   t.deepEqual(planWith(row(2, '2027-05-01', 25_000, cancelledPromotion(3))).steps, [firstStep])
 })
 
-test('the pay plan of an amended increase treats the originally ordered salary as already paid', (t) => {
+test('the salary timeline of an amended increase treats the originally ordered salary as already paid', (t) => {
   t.deepEqual(planWith(row(2, april, 20_400, ofRound('april'))).steps, [{...firstStep, filed: 20_400, paid: 20_400}])
 })
 
@@ -52,7 +52,7 @@ test('an appointment that repeats the old salary changes neither what was paid n
   }
 })
 
-test('an appointment that only quotes a same-day increase or a cancelled salary does not set the pay due', (t) => {
+test('an appointment order that merely repeats the salary of a same-day increase or of a cancelled order does not determine the pay due', (t) => {
   for (const repeated of [
     row(2, '2027-05-01', 25_000, ofRound('april')),
     row(2, '2027-04-08', 25_000, cancelledPromotion(4)),
@@ -77,7 +77,7 @@ test('a promotion that was cancelled and reissued for a later date still sets th
   t.deepEqual(steps[1], {validFrom: '2027-06-01', filed: 25_000, paid: 25_000, due: 25_000, other: 'decides'})
 })
 
-test('a pay plan ends at the next salary round’s increase, and not at a later salary that an earlier round merely recalculated', (t) => {
+test('the salary timeline of an increase ends at the next round’s increase, and not at a later salary that an earlier round merely recalculated', (t) => {
   const {steps, nextOn} = planWith(
     row(2, '2027-05-01', 20_100, {...ofRound('earlier'), lineId: '1'}),
     row(3, '2027-10-01', 21_000, ofRound('october')),

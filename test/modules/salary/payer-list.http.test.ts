@@ -39,7 +39,7 @@ for (const isToldBetween of [true, false])
     t.is(await sendList(), isToldBetween ? 3920 : 0)
   })
 
-test('cancelling an amendment reclaims its arrears on the next payer list', async (t) => {
+test('cancelling an amendment reclaims its arrears in the next list sent to the paying office', async (t) => {
   const {amend, cancel, lateSalary, sendList} = await april(t)
   await sendList()
   await lateSalary()
@@ -67,7 +67,7 @@ test('cancelling an order that was recorded late also reclaims its arrears for t
   t.regex(JSON.stringify(await listed()), /ส่วนต่างก่อนรอบนี้.*ก\.พ\. 2570 เรียกคืน 500/)
 })
 
-test('an order dated after the payer list was sent counts as unsent, and a superseded rate shows its end date', async (t) => {
+test('an order dated after the paying office’s list was sent counts as unsent, and a superseded rate shows its end date', async (t) => {
   const {deps, people, round, amend, save, lateSalary, listed, ordered} = await april(t)
   await deps.db.updateTable('personnelOrder').set({orderedOn: '2027-11-11'}).execute()
   await lateSalary()

@@ -66,7 +66,7 @@ test('a salary round asks for missing data before orders can be drafted, and mar
   t.is((await submitWithOverrides(hr, `${href}/answers`, {poolId: newId()})).status, 422)
 })
 
-test('service, leave, lateness, penalties and the score decide who is eligible', async (t) => {
+test('eligibility for a salary increase depends on length of service, leave, lateness, penalties and the appraisal score', async (t) => {
   const office = await setUpSalaryRoundOffice(t)
   const {deps, save} = office
   const halfYearFrom = '2026-10-01'
@@ -163,7 +163,7 @@ test('percentages can be previewed without saving, and exceeding the budget by 9
   t.not(proposed.form.fields['rate-วิชาการ-ดีเด่น'].value, '3.50')
 })
 
-test('when two officers edit one pool, the second gets a conflict, even after a preview', async (t) => {
+test('when two officers edit the same salary budget pool, the second gets a conflict, even after a preview', async (t) => {
   const {hr, as, save, answered} = await setUpSalaryRoundOffice(t)
   const {pool} = await answered()
   const second = await as({roles: ['hr-officer']})

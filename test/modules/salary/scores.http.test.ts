@@ -30,7 +30,7 @@ test('scores can be imported without an appraisal round, except for the uploader
   t.is((await upload(people.เอก.client, round, 'ชื่อ-สกุล,คะแนน', 'เอก ทดสอบ,99')).status, 404)
 })
 
-test('a workbook with wrong rows records no score and names each row', async (t) => {
+test('a score workbook with invalid rows saves no scores, and the error lists each invalid row', async (t) => {
   const {hr, confirmTable, begin} = await setUpSalaryRoundOffice(t)
   await confirmTable()
   const {round, row} = await begin()

@@ -64,7 +64,7 @@ test('a typed score does not replace a result that the salary round has not load
   t.is((await loadOfficialAppraisal(deps, people.เอก.id)).form.score, 9100)
 })
 
-test('a score that is typed into an amendment changes the appraisal too', async (t) => {
+test('a score entered in a salary amendment also updates the official’s appraisal', async (t) => {
   const {deps, hr, people, line, save, issue} = await setUpSalaryRoundWithIssuedOrders(t)
   await issue(await save(`${line}/amendment`, {score: '75', remark: 'คะแนนพิมพ์ผิด'}))
   t.like((await loadOfficialAppraisal(deps, people.เอก.id)).form, {score: 7500, grade: 'ดี'})

@@ -14,7 +14,7 @@ const both = {password: newPassword, passwordAgain: newPassword}
 
 const made = {accountName: 'malee', name: 'มาลี แก้วใส', lang: 'th'}
 
-test('a new account comes with a link shown once, by which its owner sets a password and is signed in', async (t) => {
+test('creating an account shows a password link once, through which the owner sets a password and is signed in', async (t) => {
   const {deps, client} = await setUpAccountsOffice(t)
   const admin = await createPasswordAccount(deps, 'admin', ['administrator'])
   const answer = await client.as(admin.cookie).postJson('/accounts', {...made, submission: newId()})
@@ -110,7 +110,7 @@ test('a username must be unique, ignoring letter case', async (t) => {
   t.regex(page.text, /value="อีกคนหนึ่ง"/)
 })
 
-test('the same form sent twice makes one account', async (t) => {
+test('submitting the new-account form twice creates only one account', async (t) => {
   const {deps, client} = await setUpAccountsOffice(t)
   const admin = client.as((await createPasswordAccount(deps, 'admin', ['administrator'])).cookie)
   const form = {...made, submission: newId()}
@@ -137,7 +137,7 @@ test('when two users rename an account concurrently, the second sees both names 
   t.deepEqual(await listRecordedEventTypes(deps), ['identity.account.renamed'])
 })
 
-test('a closed account is signed out at once and cannot sign in; reopened it can', async (t) => {
+test('closing an account ends its sessions immediately and blocks sign-in until the account is reopened', async (t) => {
   const {deps, client} = await setUpAccountsOffice(t)
   const admin = client.as((await createPasswordAccount(deps, 'admin', ['administrator'])).cookie)
   const malee = await createPasswordAccount(deps, 'malee')
@@ -199,7 +199,7 @@ test('the account list can be searched, filtered and paginated', async (t) => {
   t.regex(html.text, /Unit head/)
 })
 
-test('no page and no JSON of an account holds the hash of a password or a token', async (t) => {
+test('an account’s pages and JSON responses never contain a password hash or token hash', async (t) => {
   const {deps, client} = await setUpAccountsOffice(t)
   const admin = await createPasswordAccount(deps, 'admin', ['administrator'])
   const malee = await createPasswordAccount(deps, 'malee')

@@ -152,7 +152,7 @@ test('a successor who already has the role gets no duplicate assignment', async 
   t.like(await grantsOf(governor), [{endedOn: '2027-01-10'}])
 })
 
-test('a role that ended without a successor stays in the handover list until it is explicitly left to lapse', async (t) => {
+test('a role that ended without a successor stays in the handover list until a user records that it needs no successor', async (t) => {
   const {end, roles, pass} = await handingOver(t, '2027-01-15')
   await end({})
   t.is((await roles()).length, 1)

@@ -152,7 +152,7 @@ test('the person asked to confirm a role assignment can reject it with a reason,
   t.is(page.history[0].note, 'หัวหน้ากลุ่มงานบริหารทรัพยากรบุคคล · สำนักงานคลังจังหวัดมุกดาหาร · ยังไม่มีคำสั่ง')
 })
 
-test('when no one could confirm it, a privileged role takes effect immediately and is permanently marked as unconfirmed', async (t) => {
+test('a privileged role assigned while nobody exists to confirm it takes effect immediately, and is permanently marked as unconfirmed', async (t) => {
   const {deps, client} = await setUpAccountsOffice(t)
   const admin = await createPasswordAccount(deps, 'admin', ['administrator'])
   const unitId = await insertStandaloneUnit(deps)

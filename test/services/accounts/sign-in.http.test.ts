@@ -244,7 +244,7 @@ test('signing out ends the session on the server', async (t) => {
   t.is((await client.as(cookie).postJson('/sign-out')).status, 200)
 })
 
-test('signing in or out from another site is refused', async (t) => {
+test('cross-site sign-in and sign-out requests are rejected', async (t) => {
   const {deps, client} = await setUpAccountsOffice(t)
   const {cookie} = await createPasswordAccount(deps, 'somchai')
   const elsewhere = {origin: 'http://elsewhere.example'}

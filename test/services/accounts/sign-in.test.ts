@@ -58,7 +58,7 @@ test('the sign-in delay starts after the allowed failures, doubles each time, an
   )
 })
 
-test('the per-account failure count alone never causes a delay', (t) => {
+test('the count of failed sign-ins for an account across all IP addresses never causes a delay by itself', (t) => {
   t.is(calculateBackoffSeconds(1_000_000, signInRateLimits.account), 0)
 })
 

@@ -107,7 +107,7 @@ test('a paper signature is valid even if the record changed after submission, an
 })
 
 for (const isSecret of [false, true])
-  test(`explaining why a signed document differs from its record closes the amendment task, ${isSecret ? 'which for a secret paper has no title and no alert' : 'and is alerted'}`, async (t) => {
+  test(`explaining why a signed document differs from its record closes the amendment task, ${isSecret ? 'and a secret document shows no title in the task and raises no alert' : 'and raises an alert'}`, async (t) => {
     const {deps, clerk, governor, proposed, change, inInk} = await changing(t)
     Object.assign((await loadApprovalKinds(deps.modules)).get('purchase') ?? {}, {isSecret: async () => isSecret})
     const paper = await proposed()

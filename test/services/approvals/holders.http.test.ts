@@ -53,7 +53,7 @@ test('a request waits for an approver who has no account, and several paper sign
   t.is((await readApprovalPage(clerk, paper)).files.length, 1)
 })
 
-test('an approver known only by position, whose account has no role, sees signatures recorded in their name and cannot approve their own request', async (t) => {
+test('an approver who holds the position but has no user role sees paper signatures recorded in their name, and cannot be the approver of their own request', async (t) => {
   const office = await setUpPaperSigningOffice(t)
   const own = await office.staff(null, 'บัญชีของผู้ว่า', {officialId: office.governorId})
   await t.throwsAsync(office.proposed({by: own}))

@@ -202,7 +202,7 @@ test('a second correction is rejected while the first awaits verification', asyn
   await postExpectingRedirect(t, hr.client, form, {...typed, version: '2'})
 })
 
-test('a correction that changes nothing, or removes a period with results, is refused', async (t) => {
+test('a correction to an agreement signed on paper is rejected if it changes nothing or removes a reporting period that has results', async (t) => {
   const {hr, path} = await agreementFromPaper(t)
   for (const part of [/indicators/, /weights$/, /terms$/])
     t.regex((await correct(hr, path, part)).text, /ยังไม่มีการเปลี่ยนแปลง/)

@@ -64,7 +64,7 @@ test('the approval slip names its subject, quotes the rule and keeps the warning
   t.true(paragraphs.every((xml) => xml.includes('<w:keepNext/>')))
 })
 
-test('the page warns the signer of a breach, but not the front office, which may not read the order', async (t) => {
+test('an approval request’s page warns the signer of a rule breach, but hides the warning from the front office, which may not read the order', async (t) => {
   const {deps, as, governor, request} = await proposedPromotion(t)
   const front = await as({roles: ['front-office']})
   for (const isChecked of [false, true]) {

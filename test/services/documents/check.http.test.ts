@@ -40,7 +40,7 @@ test('a document’s public verification page shows its number, date and hash, a
   t.true(footer.includes('<wp:anchor') && footer.replace(/<[^>]*>/g, '').includes(hash))
 })
 
-test('the verification page reads the number of a letter, a memorandum or an order, and shows none if the number was left blank', async (t) => {
+test('the verification page extracts the document number from a letter, a memorandum or an order, and shows none if the number was left blank', async (t) => {
   const {client, issue} = await setUpDocumentArchive(t)
   const numberOf = async (head: string) => (await client.getJson((await issue(head)).check)).json().number
   t.is(

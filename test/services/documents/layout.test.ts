@@ -31,7 +31,7 @@ const laidOut = (view: string, more = {}) =>
   renderSheet({render: renderPartials}, view, {...model, ...more}, stationery)
 const urgent = {document: {...document, urgency: 'most-urgent'}}
 
-test('letters and memoranda get the emblem, the urgency mark, the telephone number and a header date without the era', async (t) => {
+test('letters and memoranda get the emblem, the urgency mark, the telephone number and a header date without the Buddhist-era label', async (t) => {
   for (const [view, millimetres] of [
     [letter, 30],
     [memo, 15],
@@ -103,7 +103,7 @@ test('rows of signatures make one table in Word, so that the last row cannot beg
 
 const wordXml = async (inside: string) => readWordXml(await buildWordFile(sheet(inside), 'หนังสือ'))
 
-test('a further letter restarts the page numbers in Word, and an annex continues them', async (t) => {
+test('in a Word file, each additional letter restarts the page numbers, and an annex continues them', async (t) => {
   const first = '<div class="garuda-room"></div><p>ก</p>'
   const starts = async (next: string) =>
     (await wordXml(`${first}<div class="page-break"></div>${next}`)).match(/w:start="1"/g)?.length
@@ -124,7 +124,7 @@ test('two line breaks above a name leave two empty lines in Word, as in a browse
   t.is((await wordXml('<div class="sign-line"><p><br><br></p><p>(สมชาย)</p></div>')).match(/<w:p>/g)?.length, 3)
 })
 
-test('a letter cites dates without the era and has office, unit and telephone on separate lines', (t) => {
+test('a letter prints dates without the Buddhist-era label (พ.ศ.), and its footer has the office, unit and telephone on separate lines', (t) => {
   const text = '<p>ระเบียบ พ.ศ. 2526 ลงวันที่ 18 พฤศจิกายน พ.ศ. 2569</p>'
   const earlier = `<p class="letter-date"></p>${text}<p class="sign-foot">สำนักงาน กลุ่มงาน ก · โทร. 1</p>`
   const rendered = (inside: string) => renderSheet({render: () => `<main>${inside}</main>`}, '', {}, stationery)

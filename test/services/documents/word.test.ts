@@ -65,7 +65,7 @@ test('the print page has the margins of the Word file', (t) => {
   t.true(css.includes(`margin-inline: ${millimetres(landscapeMargins.left)};`))
 })
 
-test('a row stays on one page, unless it is so long that Word would cut it off', async (t) => {
+test('a table row in Word is not split across pages unless its text is too long for one page', async (t) => {
   const whole = async (text: string) =>
     /<w:cantSplit\/>/.test(await written(`<table><tbody><tr><td>${text}</td></tr></tbody></table>`))
   t.true(await whole('ข้อสังเกต '.repeat(20)))

@@ -33,7 +33,7 @@ test('a file of several chunks is read back unchanged, with or without encryptio
   }
 })
 
-test('a file that is sent again is not stored twice, encrypted or not', async (t) => {
+test('uploading the same file to a record again does not store a duplicate, with or without encryption', async (t) => {
   const deps = await testDeps(t, {modules: [files]})
   const {caller} = await createTestPerson(deps)
   const uploads = [{field: 'files', name: 'รายงาน.pdf', bytes: sampleFileBytes.pdf}]

@@ -37,7 +37,7 @@ test('a correction appears in the list of backdated entries if it makes the reco
   t.deepEqual(await gapsFor(auditor), ['5', '2', '11'])
 })
 
-test('an auditor of another province sees none of the late entries', async (t) => {
+test('an auditor of another province sees none of this province’s backdated entries', async (t) => {
   const {deps, as, id} = await backDated(t)
   const own = await deps.db.selectFrom('unit').selectAll().where('id', '=', id).executeTakeFirstOrThrow()
   const other = newId()
@@ -48,7 +48,7 @@ test('an auditor of another province sees none of the late entries', async (t) =
   t.deepEqual(await listOf(await as('auditor', other)), [])
 })
 
-test('late entries of secret records neither appear nor affect pagination for a governor who may not read them', async (t) => {
+test('backdated entries of secret records neither appear nor affect pagination for a governor who may not read them', async (t) => {
   const {deps, as, id} = await backDated(t)
   const governor = await as('governor', id)
   const entry = await deps.db.selectFrom('paperRecord').selectAll().orderBy('id', 'desc').executeTakeFirstOrThrow()

@@ -392,7 +392,7 @@ for (const {kind, about, second, type} of rows)
   })
 
 quick(test)(
-  'every approval type that can require verification has a test case for the four-account office',
+  'every approval type that can require a second person’s verification has a test case for a minimal office with four accounts',
   async (t) => {
     const kinds = [...(await loadApprovalKinds((await testDeps(t)).modules))]
     // Two approval types need no test case. `service-link` (a petition's referral) cannot be entered by a person whom

@@ -86,7 +86,7 @@ test('the administrator’s confirmation of the server clock must give the serve
 const checkNamed = async (deps: Deps, name: string) =>
   (await runHealthChecks(deps, 'en')).find((check) => check.name === name)!
 
-test('backups on the disk of the database are a warning, and a nearly full backup disk is a fault', async (t) => {
+test('the health check warns if backups are on the same disk as the database, and fails if the backup disk is nearly full', async (t) => {
   const deps = await open(t)
   const {dataDir} = deps.config
   const {cookie, caller} = await createTestPerson(deps, {roles: ['administrator']})
@@ -110,12 +110,15 @@ test('backups on the disk of the database are a warning, and a nearly full backu
   t.deepEqual(await wrongOf(deps), ['backupDisk'])
 })
 
-onServer(test)('the data folder of a database server on this machine is found', async (t) => {
-  const folder = await localServerFolder((await open(t)).db)
-  t.true(existsSync(join(folder ?? '', 'ibdata1')))
-})
+onServer(test)(
+  '`localServerFolder` returns the data directory of a database server that runs on the same machine',
+  async (t) => {
+    const folder = await localServerFolder((await open(t)).db)
+    t.true(existsSync(join(folder ?? '', 'ibdata1')))
+  },
+)
 
-test('on Windows the key file is reported as not checked', async (t) => {
+test('on Windows, the health check reports the key file’s permissions as not checked', async (t) => {
   const deps = await open(t)
   const {platform} = process
   if (!isWindows) t.like(await checkNamed(deps, 'secret'), {caveat: null, message: 'Only Mukda can read this file'})

@@ -34,7 +34,7 @@ quick(test)('a `METRICS_TOKEN` that is too short is rejected, and the error does
   t.throws(() => readConfig({METRICS_TOKEN: 'short'}), {message: /^METRICS_TOKEN="…" is not a secret/})
 })
 
-test('metrics count requests and jobs, but name no page and leave out portals and secret jobs', async (t) => {
+test('metrics count requests and jobs without revealing URLs, and exclude public portal requests and secret jobs', async (t) => {
   const {deps, client, admin, scrape} = await opened(t)
   await admin.get('/accounts?q=somchai')
   await client.post('/report')

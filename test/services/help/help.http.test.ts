@@ -96,7 +96,7 @@ once('help pages are valid HTML, open in either language, and do not link to the
   }
 })
 
-once('no file outside the manual is served', async (t) => {
+once('the help routes serve no file from outside the manual’s folder', async (t) => {
   const client = await reader(t)
   t.is((await client.get('/help/reference/operating')).status, 200)
   for (const path of ['none', 'reference/..%2FREADME', 'images/en/..%2F..%2F..%2Fpackage.json', 'images/th/none.webp'])

@@ -52,20 +52,23 @@ test('views of an approval request and downloads of its scan are shown to the su
   t.deepEqual([await ofDeputy(clerk), await ofDeputy(governor)], [2, 0])
 })
 
-onceOf(test)('some role sees who downloaded the files of each confidential kind of record', async (t) => {
-  const deps = await testDeps(t)
-  const {units} = await insertExampleUnits(deps)
-  const unitId = units[0]?.id ?? ''
-  const ofOffice = roles.filter((role) => !['committee-member', 'external-assessor', 'peer-reviewer'].includes(role))
-  const {ability} = (await createTestPerson(deps, {roles: ofOffice, unitId})).caller
-  const unwatched = [...recordKinds(deps)]
-    .filter(([subject, {confidential}]) => confidential && !can(ability, 'read', 'Reading', {subject, unitId}))
-    .map(([subject]) => subject)
-  // No role monitors downloads for these record types. An `Export` or an uploaded table (`SentTable`) can be read by
-  // only one person. Downloads for an approval request (`Decision`) are shown to its submitter. `Accused` and
-  // `EthicsBreach` have no files.
-  t.deepEqual(unwatched.sort(), ['Accused', 'Decision', 'EthicsBreach', 'Export', 'SentTable'])
-})
+onceOf(test)(
+  'for each confidential record type that is not explicitly exempt, at least one role can see who downloaded its files',
+  async (t) => {
+    const deps = await testDeps(t)
+    const {units} = await insertExampleUnits(deps)
+    const unitId = units[0]?.id ?? ''
+    const ofOffice = roles.filter((role) => !['committee-member', 'external-assessor', 'peer-reviewer'].includes(role))
+    const {ability} = (await createTestPerson(deps, {roles: ofOffice, unitId})).caller
+    const unwatched = [...recordKinds(deps)]
+      .filter(([subject, {confidential}]) => confidential && !can(ability, 'read', 'Reading', {subject, unitId}))
+      .map(([subject]) => subject)
+    // No role monitors downloads for these record types. An `Export` or an uploaded table (`SentTable`) can be read by
+    // only one person. Downloads for an approval request (`Decision`) are shown to its submitter. `Accused` and
+    // `EthicsBreach` have no files.
+    t.deepEqual(unwatched.sort(), ['Accused', 'Decision', 'EthicsBreach', 'Export', 'SentTable'])
+  },
+)
 
 quick(test)(
   'every event type whose label mentions viewing, downloading, exporting or revealing is classified as an access event',

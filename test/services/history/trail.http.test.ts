@@ -14,7 +14,7 @@ const open = async (t: ExecutionContext, more: Partial<RecordKind> = {}) => {
   return {deps, reader, other, client: client.as(reader.cookie), others: client.as(other.cookie)}
 }
 
-test('the trail says what was done to which record, by whom and when', async (t) => {
+test('the audit trail shows each event’s action, record, actor and time', async (t) => {
   const {deps, reader, client} = await open(t)
   const [id = ''] = await insertFakeRecords(deps, reader)
   await recordFakeEvents(deps, reader, [id], {actingFor: 'ผู้ว่าราชการจังหวัด'})
@@ -63,7 +63,7 @@ test('an event shows formatted old and new values, omits fields without a label,
   )
 })
 
-test('a field the reader may not see is missing from the event', async (t) => {
+test('an audit trail event omits fields that the reader may not see', async (t) => {
   const {deps, reader, client} = await open(t, {fields: () => (field) => field !== 'value'})
   await recordFakeEvents(deps, reader, await insertFakeRecords(deps, reader), {
     before: {name: 'ก', value: 7},

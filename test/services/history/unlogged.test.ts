@@ -123,6 +123,9 @@ onceOf(test)('the audit trail records every column that an action fills or chang
   t.deepEqual(outlived, [], 'these are told by now')
 })
 
-onceOf(test)('every field that an action records can be read in the history', async (t) => {
-  t.deepEqual((await loadExampleTrailGaps()).unread, [])
-})
+onceOf(test)(
+  'every field that an action writes to the audit trail can be displayed in the record’s history',
+  async (t) => {
+    t.deepEqual((await loadExampleTrailGaps()).unread, [])
+  },
+)

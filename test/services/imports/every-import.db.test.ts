@@ -255,26 +255,29 @@ for (const [kind, sampleIn] of Object.entries(samples))
 
 for (const [kind, {titles}] of Object.entries(importTestExpectations)) {
   if (typeof titles === 'string') continue
-  once(`the import ${kind} asks about a title that names another year, period or agency`, async (t) => {
-    const {deps, client, path, lines, fields} = await samples[kind]!(t)
-    async function preview(title: string) {
-      const sent = await uploadCsvLines(client, path, [title, ...lines], fields)
-      await runJobs(deps)
-      return followToImportPreview(client, sent)
-    }
-    t.deepEqual((await preview(titles.own)).questions, [])
-    for (const title of titles.others) {
-      const asked = await preview(title)
-      t.like(asked, {taken: null, confirms: false, questions: {length: 1}}, title)
-      t.notRegex(asked.html, /ไม่พบคอลัมน์/)
-      t.true(asked.html.includes(`ตารางนี้ระบุว่า “${title}” แต่ท่านกำลังนำเข้าข้อมูลของ`))
-      const answered = await asked.confirm({[asked.questions[0].field.name]: 'readAnyway'})
-      await runJobs(deps)
-      const read = await followToImportPreview(client, answered)
-      t.like(read, {problems: null, questions: {length: 0}})
-      t.true(read.html.includes(`ระบบรวม “${title}” ไว้ด้วย`))
-    }
-  })
+  once(
+    `the import ${kind} asks for confirmation if the table’s title names another year, period or agency`,
+    async (t) => {
+      const {deps, client, path, lines, fields} = await samples[kind]!(t)
+      async function preview(title: string) {
+        const sent = await uploadCsvLines(client, path, [title, ...lines], fields)
+        await runJobs(deps)
+        return followToImportPreview(client, sent)
+      }
+      t.deepEqual((await preview(titles.own)).questions, [])
+      for (const title of titles.others) {
+        const asked = await preview(title)
+        t.like(asked, {taken: null, confirms: false, questions: {length: 1}}, title)
+        t.notRegex(asked.html, /ไม่พบคอลัมน์/)
+        t.true(asked.html.includes(`ตารางนี้ระบุว่า “${title}” แต่ท่านกำลังนำเข้าข้อมูลของ`))
+        const answered = await asked.confirm({[asked.questions[0].field.name]: 'readAnyway'})
+        await runJobs(deps)
+        const read = await followToImportPreview(client, answered)
+        t.like(read, {problems: null, questions: {length: 0}})
+        t.true(read.html.includes(`ระบบรวม “${title}” ไว้ด้วย`))
+      }
+    },
+  )
 }
 
 for (const kind of ['leave-totals', 'appraisal-scores', 'salary-scores'])

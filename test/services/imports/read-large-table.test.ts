@@ -41,7 +41,7 @@ test('one unambiguous month-first date far down a column makes all earlier dates
   t.deepEqual([...new Set(rows.map(({values}) => values.day))], ['2026-10-05', '2026-10-25'])
 })
 
-test('tables far down a sheet are read under their own headings, and no row between is lost', async (t) => {
+test('when a large sheet contains several tables with different column orders, each is read by its own headings and no row is lost', async (t) => {
   const turned = [headings, ...payments(150)].map((cells) => cells.toReversed())
   const bytes = writeThirdPartyWorkbook(
     sheetOf([headings, ...payments(150), ['งวดที่สอง'], ...turned, headings, ...payments(150)]),

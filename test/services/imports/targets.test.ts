@@ -169,7 +169,7 @@ test('a file name that mentions another period needs confirmation, unless the ta
   t.is(questions(withColumns('ผล 6 เดือน', 'ผล 9 เดือน'), 'ผลรอบ 6 เดือน.xlsx'), 0)
 })
 
-test('a column with the same year in every row raises a question if that year is not the target’s', (t) => {
+test('the import asks for confirmation if a year column has the same value in every row and that is not the year being imported', (t) => {
   const questions = (year: number) =>
     read([
       sheetOf([
@@ -187,7 +187,7 @@ test('a table titled with one month needs confirmation when imported as half-yea
   t.false(isAsked('ประจำเดือนมิถุนายน 2570'))
 })
 
-test('an import for an audit expects the year that the auditor named, or else the audit’s year or the year before', (t) => {
+test('an import for an audit accepts a table titled with the year in the import’s name, or by default with the audit’s year or the year before', (t) => {
   const askedYears = (name?: string) =>
     [2568, 2569, 2570].filter((year) => isAsked(`ปีงบประมาณ ${year}`, buildAuditImportTarget(2570, name)))
   t.deepEqual(askedYears(), [2568])

@@ -106,7 +106,7 @@ test('the reminder for a deadline after an office holiday is sent on the last wo
   t.regex((await morning('2027-01-21'))[0]?.subject ?? '', /ใกล้ถึงกำหนด 25 ม.ค./)
 })
 
-test('a task that stands for several items sends a notification when their number grows or a new item replaces an old one, but not when the number falls', async (t) => {
+test('a task that groups several items sends a notification when their number grows or a new item replaces an old one, but not when the number falls', async (t) => {
   const {work, changed} = await desk(t)
   const sent = []
   for (const [count, latest] of [

@@ -54,7 +54,7 @@ test('an engagement that was indexed without its number can be found by its numb
   t.is(await count(), 1)
 })
 
-test('pages are found by their name in either language, and only those that the reader may open', async (t) => {
+test('search finds pages by their name in either language, and returns only pages that the user may open', async (t) => {
   const deps = await createSeededTestDeps(t, exampleProvince)
   const nobody = await serve(t, deps)
   const admin = await signedInClient(deps, nobody, 'admin')

@@ -54,7 +54,7 @@ test('a working paper is found by its title, by the auditors and not by the audi
   }
 })
 
-test('the pages of a module that is switched off are not offered', async (t) => {
+test('search does not suggest the pages of a disabled module', async (t) => {
   const {as, start, addUnits} = await setUpEmptyInstallation(t)
   const officer = await as('privacy-officer', (await addUnits()).named('จังหวัดยโสธร').id)
   const count = async () => (await officer.getJson(buildSearchUrl('ROPA'))).json().pages.length

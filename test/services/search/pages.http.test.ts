@@ -12,7 +12,7 @@ import {buildSearchUrl} from '../../support/services/search.ts'
 const pagesFound = async (client: Client, q: string): Promise<string[]> =>
   (await client.getJson(buildSearchUrl(q))).json().pages.map(({href}: {href: string}) => href.replace(/\w{26}/, ':own'))
 
-test('every page that is offered to a person opens for that person, and every page is offered to somebody', async (t) => {
+test('every page that search suggests to a user opens for that user, and every searchable page is suggested to at least one user', async (t) => {
   t.timeout(600_000)
   const deps = await createSeededTestDeps(t, exampleProvince)
   const nobody = await serve(t, deps)
@@ -63,7 +63,7 @@ const cases = [
   ['admin', 'แบ็กอัป', '/health', 'auditor'],
 ] as const
 
-test('everyday words and help keywords rank their page first, but only for users who may open it', async (t) => {
+test('searching for a colloquial term or help keyword ranks the matching page first, but only for users who may open that page', async (t) => {
   const deps = await createSeededTestDeps(t, exampleProvince)
   const nobody = await serve(t, deps)
   for (const [account, q, href, other] of cases) {

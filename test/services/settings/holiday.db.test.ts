@@ -107,7 +107,7 @@ quick(test)('a holiday name that is too long is rejected, not truncated', (t) =>
   t.deepEqual([days, problems.map(({message}) => message.key)], [[], ['setting.holiday.line.tooLong']])
 })
 
-test('a day that is a holiday already is not added again', async (t) => {
+test('adding a holiday on a date that is already a holiday is rejected', async (t) => {
   const deps = await testDeps(t, {modules: [settings]})
   const {caller} = await createTestPerson(deps, {roles: ['administrator']})
   const add = transact(deps, caller, (tx) => addHoliday(tx, {day: songkran, name: 'ก', reason}))
@@ -115,12 +115,15 @@ test('a day that is a holiday already is not added again', async (t) => {
   t.is(refusal.problems[0]?.message.key, 'setting.holiday.problem.already')
 })
 
-quick(test)('a year’s unconfirmed built-in holidays are marked as doubtful until the office enters that year', (t) => {
-  const doubtful = (years: number[]) =>
-    mergeHolidayChanges(shippedHolidays(), {latest: new Map(), years: new Set(years)}).filter(
-      (line) => line.certainty === 'doubtful',
-    )
-  t.true(doubtful([]).length > 0)
-  t.true(doubtful([]).every(({day}) => day.startsWith('2027')))
-  t.is(doubtful([2027]).length, 0)
-})
+quick(test)(
+  'a year’s unconfirmed built-in holidays are marked as doubtful until the office enters its own holiday list for that year',
+  (t) => {
+    const doubtful = (years: number[]) =>
+      mergeHolidayChanges(shippedHolidays(), {latest: new Map(), years: new Set(years)}).filter(
+        (line) => line.certainty === 'doubtful',
+      )
+    t.true(doubtful([]).length > 0)
+    t.true(doubtful([]).every(({day}) => day.startsWith('2027')))
+    t.is(doubtful([2027]).length, 0)
+  },
+)

@@ -131,7 +131,7 @@ once('a form’s page has the stored values in input format, the version and the
   t.is(page.form.fields.progress, undefined)
 })
 
-once('a user for whom `load` throws a refusal can neither open nor submit the form', async (t) => {
+once('if a form’s `load` callback throws a refusal, the user can neither open nor submit the form', async (t) => {
   const {client, runs} = await office(t)
   t.is((await client.get('/trial/closed/new')).status, 403)
   t.is((await client.post('/trial/closed', {process: 'ก'})).status, 403)
@@ -176,13 +176,16 @@ once(
   },
 )
 
-once('a form that is sent twice runs once, and leads to the same page', async (t) => {
-  const {client, runs} = await office(t)
-  const submission = newId()
-  await client.post('/trial/plain', {process: 'ก', submission})
-  t.like(await client.post('/trial/plain', {process: '', submission}), {status: 303, location: '/account'})
-  t.is(runs.length, 1)
-})
+once(
+  'submitting a form twice runs its action once, and the second submission redirects to the result page',
+  async (t) => {
+    const {client, runs} = await office(t)
+    const submission = newId()
+    await client.post('/trial/plain', {process: 'ก', submission})
+    t.like(await client.post('/trial/plain', {process: '', submission}), {status: 303, location: '/account'})
+    t.is(runs.length, 1)
+  },
+)
 
 once('the OpenAPI description lists every declared field of a form', async (t) => {
   const {deps} = await office(t)

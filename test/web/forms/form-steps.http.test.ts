@@ -96,7 +96,7 @@ once('a form redirects to the page that its `elsewhere` option returns', async (
   t.is((await client.get('/trial/open/text')).status, 200)
 })
 
-once('a refused form does not show the password again', async (t) => {
+once('a form redisplayed after a validation error does not contain the entered password', async (t) => {
   const {client} = await office(t)
   const page = await client.post('/trial/open/text', {process: '', password: 'long-secret-words'})
   t.is(page.status, 422)

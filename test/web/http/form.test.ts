@@ -7,7 +7,7 @@ const th = translator('th')
 const form = (values = {}, problems: Parameters<typeof formModel>[2] = []) =>
   formModel({fields: samplePageFields, submission: '01K0', version: 4}, values, problems, th)
 
-test('a form shows again exactly what the person typed', (t) => {
+test('a redisplayed form contains exactly the values that the user entered', (t) => {
   const {fields} = form({name: ' สมชาย ', day: '1 ตค 69', pay: '25470', unit: 'b', duties: ['a', 'b'], agreed: 'yes'})
   t.is(fields.name?.value, ' สมชาย ')
   t.is(fields.day?.value, '1 ตค 69')

@@ -33,7 +33,7 @@ test('a page with every partial on it is valid HTML in both languages', async (t
     t.deepEqual(await htmlProblems(render('sample/everything', samplePageModel(lang), lang)), [])
 })
 
-test('a page without a user, banner, flash, crumbs or any slot but the main one is valid HTML', async (t) => {
+test('a page that fills only the main slot and has no user, banner, flash message or breadcrumbs is valid HTML', async (t) => {
   const bare = {...buildSampleLayoutModel('th'), user: null, banner: null, flash: null, nav: []}
   const only = createRenderer(
     copyViewsWith({'sample/bare': '{{#*inline "main"}}<p>{{title}}</p>{{/inline}}{{> layouts/page}}'}),

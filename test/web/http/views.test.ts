@@ -51,7 +51,7 @@ test('every partial that a view includes exists', (t) => {
   )
 })
 
-test('every static file a view names exists', (t) => {
+test('every static file that a view references exists', (t) => {
   const named = found(/\{\{asset "[^"]+"/g).map((text) => text.split('"')[1] ?? '')
   const built = /^(htmx\.js|mukda\.(css|js)|sarabun-(thai|latin)-(400|600|700)\.woff2)$/
   t.true(named.length > 4)

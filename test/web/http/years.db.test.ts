@@ -54,7 +54,7 @@ const pages = {
   admin: ['/settings/holidays'],
 }
 
-test('every yearly page has exactly one year picker, whose arrow opens the year in its label', async (t) => {
+test('every page that shows data by year has exactly one year picker, whose arrow links to the year named in the arrow’s label', async (t) => {
   const deps = await createSeededTestDeps(t, exampleProvince)
   const nobody = await serve(t, deps)
   const shownOn = (text: string) => [...text.matchAll(/class="year-shown">\D*(\d{4})/g)].map(([, year]) => year)

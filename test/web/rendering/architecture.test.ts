@@ -10,7 +10,7 @@ const files = views.map(([path]) => ({path, text: readText(join(viewsFolder, `${
 const viewsWith = (pattern: RegExp) =>
   views.flatMap(([path, source]) => (!path.startsWith('parts/') && pattern.test(source) ? path : [])).sort()
 
-test('no view hand-codes a card header, a fact list, a form’s actions or a tab panel instead of using the shared part', (t) => {
+test('no view hand-codes a card header, a fact list, a form’s actions or a tab panel instead of using the shared template component', (t) => {
   t.deepEqual(viewsWith(/<div class="card-header|class="card folded/), [])
   t.deepEqual(viewsWith(/class="(facts|form-actions|tab-panels?)[ "]/), [])
 })

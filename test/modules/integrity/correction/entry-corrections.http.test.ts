@@ -12,7 +12,7 @@ import {
   setUpDisciplinaryDecisionOffice,
 } from '../../../support/services/disciplinary-decisions.ts'
 
-test('a docket withdrawn as a mistake leaves all counts, and stays readable with the reason', async (t) => {
+test('a docket withdrawn as entered by mistake is excluded from statistics and compliance results, and stays readable with the withdrawal reason', async (t) => {
   const {deps, minor, docket, file, head, officer, governor, accused} = await setUpDisciplinaryDecisionOffice(t)
   const {address, reference, fromPaper, page, send, id, accusedIds} = await minor()
   await fromPaper('penalty-ordered', {

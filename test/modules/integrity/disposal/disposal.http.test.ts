@@ -226,7 +226,7 @@ test('a docket is not offered for disposal while anything is pending in it or in
   t.deepEqual(await list.destroy(), ['destroyed', 'changed', 'destroyed'])
 })
 
-test('a docket that concerns someone who can see disposal lists or legal holds is kept off both until that person has left', async (t) => {
+test('a docket is excluded from disposal lists and legal holds while a person whom it concerns has a role that can see those lists or holds', async (t) => {
   const office = await openAllDay(t)
   const {deps, head, chief, governor, colleague} = office
   const {closed, offered} = within(t, office)

@@ -15,7 +15,7 @@ async function takenUp(t: ExecutionContext) {
   return {...office, open}
 }
 
-test('a docket is open to the head of HR and its officer, and to the governor once it is submitted', async (t) => {
+test('the head of HR and the assigned officer can read a docket, and the governor can read it only once a step is submitted for decision', async (t) => {
   const {head, officer, chief, governor, accused, colleague, docket} = await docketOffice(t)
   const {address: path, put} = await docket()
   const people = [head, officer, governor, chief, accused, await colleague('อื่น ไกลเรื่อง', ['hr-officer'])]

@@ -222,50 +222,53 @@ once('the governor sees no trace of a docket about the governor, nor of its appr
   t.deepEqual(await findExistenceLeaks({governor}, rows, links, 'of dockets'), [])
 })
 
-once('an agenda item and an order reveal their docket to no outsider, including a recused member', async (t) => {
-  const office = await subcommitteeOffice(t)
-  disablePermissionReplay(office.deps)
-  const {deps, colleague, seat, head, accused, members, reported} = office
-  const kin = await seat(await colleague('ญาติ สนิท'))
-  const entry = {kinship: 'sibling', relative: kin.name, neededFor: 'committee', basis: 'แจ้งเอง'}
-  await head.post(`/personnel/officials/${accused.officialId}/entries/family`, entry)
-  const outsiders = {
-    kin,
-    accused,
-    officer: await colleague('อื่น ไกลเรื่อง', ['hr-officer']),
-    others: await colleague('หลาย หน้าที่', ['administrator', 'deputy-governor', 'chief-auditor', 'unit-head']),
-  }
-  const earlier = await loadRowIdsByTable(deps)
-  const {take, write, page} = await reported({title: marker, what: marker})
-  await write({kind: 'evidence', details: {}, words: marker, uploads: [file('evidence')]} as never)
-  await take('sent-to-committee', {to: 'province', words: marker})
-  const meeting = await office.meeting()
-  const item = await meeting.place()
-  await meeting.invite()
-  await meeting.open()
-  const read = await members[1]?.getJson(`/integrity/items/${item.split('/').at(-1)}`)
-  t.true(read?.text.includes(marker), 'the other members read the file')
-  await meeting.resolve(item)
-  await take('resolved', {guilt: 'serious', penalty: 'ไล่ออก'})
-  await take('penalty-ordered', {penalty: 'ไล่ออก', section: chargeInput.section, words: marker})
-  await runJobs(deps)
+once(
+  'a docket’s agenda item and order do not reveal the docket to users without access to it, including a recused committee member',
+  async (t) => {
+    const office = await subcommitteeOffice(t)
+    disablePermissionReplay(office.deps)
+    const {deps, colleague, seat, head, accused, members, reported} = office
+    const kin = await seat(await colleague('ญาติ สนิท'))
+    const entry = {kinship: 'sibling', relative: kin.name, neededFor: 'committee', basis: 'แจ้งเอง'}
+    await head.post(`/personnel/officials/${accused.officialId}/entries/family`, entry)
+    const outsiders = {
+      kin,
+      accused,
+      officer: await colleague('อื่น ไกลเรื่อง', ['hr-officer']),
+      others: await colleague('หลาย หน้าที่', ['administrator', 'deputy-governor', 'chief-auditor', 'unit-head']),
+    }
+    const earlier = await loadRowIdsByTable(deps)
+    const {take, write, page} = await reported({title: marker, what: marker})
+    await write({kind: 'evidence', details: {}, words: marker, uploads: [file('evidence')]} as never)
+    await take('sent-to-committee', {to: 'province', words: marker})
+    const meeting = await office.meeting()
+    const item = await meeting.place()
+    await meeting.invite()
+    await meeting.open()
+    const read = await members[1]?.getJson(`/integrity/items/${item.split('/').at(-1)}`)
+    t.true(read?.text.includes(marker), 'the other members read the file')
+    await meeting.resolve(item)
+    await take('resolved', {guilt: 'serious', penalty: 'ไล่ออก'})
+    await take('penalty-ordered', {penalty: 'ไล่ออก', section: chargeInput.section, words: marker})
+    await runJobs(deps)
 
-  // Outsiders may know that the meeting took place and that an order exists, even though the case is secret. Leave the
-  // audit events and compliance results out of this leak check.
-  const rows = await loadRowIdsByTable(deps, earlier)
-  for (const table of ['event', 'rule_result']) rows.delete(table)
-  const order = `/personnel/orders/${rows.get('personnel_order')?.[0]?.id}`
-  const more = [
-    ...['', '/print', '/invitation', '/room', '/minutes'].map((end) => meeting.address + end),
-    ...[item, order, `${order}/print`, `/resolutions/${rows.get('resolution')?.[0]?.id}`],
-    ...['', '/record', '/entries/penalty'].map((end) => `/personnel/officials/${accused.officialId}${end}`),
-  ]
-  const links = linksIn([await page(), read?.json(), `/integrity/items/${item.split('/').at(-1)}`])
-  t.deepEqual(findSecretsInPages(await snapshotAllPages(outsiders, more), await secretsOf(office, rows)), [])
-  t.deepEqual(await findExistenceLeaks(outsiders, rows, links, 'of dockets'), [])
-})
+    // Outsiders may know that the meeting took place and that an order exists, even though the case is secret. Leave the
+    // audit events and compliance results out of this leak check.
+    const rows = await loadRowIdsByTable(deps, earlier)
+    for (const table of ['event', 'rule_result']) rows.delete(table)
+    const order = `/personnel/orders/${rows.get('personnel_order')?.[0]?.id}`
+    const more = [
+      ...['', '/print', '/invitation', '/room', '/minutes'].map((end) => meeting.address + end),
+      ...[item, order, `${order}/print`, `/resolutions/${rows.get('resolution')?.[0]?.id}`],
+      ...['', '/record', '/entries/penalty'].map((end) => `/personnel/officials/${accused.officialId}${end}`),
+    ]
+    const links = linksIn([await page(), read?.json(), `/integrity/items/${item.split('/').at(-1)}`])
+    t.deepEqual(findSecretsInPages(await snapshotAllPages(outsiders, more), await secretsOf(office, rows)), [])
+    t.deepEqual(await findExistenceLeaks(outsiders, rows, links, 'of dockets'), [])
+  },
+)
 
-once('alerts on a docket, open or acknowledged, leave no trace for those whom it concerns', async (t) => {
+once('open or acknowledged alerts about a docket change no page for the users whom the docket concerns', async (t) => {
   const office = await docketOffice(t)
   disablePermissionReplay(office.deps)
   const {deps, colleague, head, chief, governor} = office

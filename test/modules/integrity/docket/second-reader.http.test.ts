@@ -47,7 +47,7 @@ test('the chief auditor manages a complaint against the head of HR, and cannot r
   t.is((await head.get(`/decisions/${id}`)).status, 404)
 })
 
-test('if nobody can handle complaints against the head of HR, the public page does not claim otherwise, and such a case waits for the first person appointed', async (t) => {
+test('if nobody can handle complaints against the head of HR, the public page tells complainants to go elsewhere, and such a case waits for the first eligible appointee', async (t) => {
   const {deps, pass, report, nobody, head, accused, health, addAuditor} = await smallOffice(t)
   const {text} = await nobody.get('/report')
   t.deepEqual([promise.test(text), elsewhere.test(text)], [false, true])
@@ -102,7 +102,7 @@ test('appointing another backup case manager, or granting a role that takes a ca
   t.notRegex(String(await readOpenAlertTexts(head)), /เรื่องลับ|เปลี่ยนผู้ดูแล/)
 })
 
-test('a case manager cannot withdraw a case unnoticed by first barring the only person who would be alerted', async (t) => {
+test('a case manager cannot exclude from a case the only person who would be alerted if the case were withdrawn', async (t) => {
   const {docket, head, accused, addAuditor} = await smallOffice(t)
   const auditor = await addAuditor()
   const {address} = await docket()

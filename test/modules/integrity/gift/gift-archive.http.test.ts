@@ -14,7 +14,7 @@ async function reportedGift(t: ExecutionContext, by: 'head' | 'governor' = 'head
   return {...office, path, print: `${path}/print`}
 }
 
-test('the JSON has a ruling’s date as the second line of `decider`, and the printout shows the decider’s position', async (t) => {
+test('the printed gift report shows the name and position of the person who ruled and the ruling’s date, and its JSON `decider` has the name and date', async (t) => {
   const {governor, path, print} = await reportedGift(t)
   await submitWithReason(governor, `${path}/decision`, {ruling: 'returned'})
   t.deepEqual((await governor.getJson(print)).json().decider, [`(${governor.name})`, '15 มกราคม พ.ศ. 2570'])

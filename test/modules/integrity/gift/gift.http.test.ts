@@ -208,7 +208,7 @@ quick(test)(
   },
 )
 
-test('only the reporter, the governor and HR find a gift, its photograph or its result', async (t) => {
+test('only the reporter, the governor and HR can see a gift report, its attachment or its compliance result', async (t) => {
   const {deps, official, governor, officer, colleague, results, live} = await giftOffice(t)
   const sent = await official.upload('/integrity/gifts/new', silk, {
     field: 'files',

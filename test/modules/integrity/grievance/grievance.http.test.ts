@@ -67,7 +67,7 @@ test('a grievance that names the governor goes to the permanent secretary, even 
   t.like(await page(), {state: 'handed-over'})
 })
 
-test('a grievance is hidden from both parties, even from the party who entered it', async (t) => {
+test('a grievance is hidden from both the aggrieved official and the superior, even if one of them entered it', async (t) => {
   const {file, head, officer, chief} = await grieving(t)
   const {address: path} = await file({aggrieved: 'อุทัย รับเรื่อง', superior: 'หาญ ดูแลคน'})
   const statuses = await Promise.all([officer, head, chief].map(async (who) => (await who.get(path)).status))

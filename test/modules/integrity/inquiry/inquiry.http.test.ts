@@ -119,7 +119,7 @@ test('an inquiry order cannot be signed if a member has since been recorded as a
   t.deepEqual([(await page()).state, await opens(lawyer)], ['serious', [false]])
 })
 
-test('accused under two disciplinary authorities need a joint order, which may include an external member', async (t) => {
+test('an inquiry into officials who are under different disciplinary authorities needs a joint order, which may appoint an external member', async (t) => {
   const {caseOf, colleague, order, accused, deps, named, bySystem} = await setUpDisciplinaryInquiryOffice(t)
   const other = await colleague('ต่าง กระทรวง', [], {unitId: named('สำนักงานเกษตรจังหวัดมุกดาหาร').id})
   const {send, take, paper, accusedIds} = await caseOf('serious', {}, [accused, other])
@@ -187,7 +187,7 @@ test('a minor case needs no committee, and the accused can be recorded as not an
   t.is((await page()).state, 'heard')
 })
 
-test('evidence shows the hash of each file as it was sent, and the report lists it', async (t) => {
+test('an evidence step shows the SHA-256 hash of each uploaded file, and the inquiry report lists the evidence', async (t) => {
   const {caseOf, officer, deps} = await setUpDisciplinaryInquiryOffice(t)
   const {id, appoint, inquire, take, address: path, paper} = await caseOf()
   const bytes = Buffer.from('%PDF-1.4\nรายการโอนเงิน\n%%EOF')

@@ -114,7 +114,7 @@ test('leaving a position with disclosure duties requires only notifying the anti
   t.is((await listed())[0].badge.label, 'คำสั่งถูกยกเลิกหรือแก้ไข')
 })
 
-test('the Today page stops asking for the declaration of an official who has left, but still asks for the NACC notice', async (t) => {
+test('after an official leaves, the Today page stops asking for their declaration of interests, but still asks HR to notify the anti-corruption commission', async (t) => {
   const {colleague, officer, order} = await orderOffice(t)
   const who = await colleague('ก้าว หน้าดี')
   const declarations = async () =>
@@ -126,7 +126,7 @@ test('the Today page stops asking for the declaration of an official who has lef
   t.regex((await officer.get('/')).text, /แจ้ง ป\.ป\.ช\. เรื่องการพ้นจากตำแหน่ง/)
 })
 
-test('the NACC notice deadline runs from the order’s signature, even if the order takes effect months later', async (t) => {
+test('the deadline to notify the anti-corruption commission runs from the order’s signature, even if the order takes effect months later', async (t) => {
   const {deps, bySystem, colleague, officer, order, listed, outcomes} = await orderOffice(t)
   const leaver = await colleague('ลา ออกไป', [], {positionType: 'อำนวยการ', positionLevel: 'สูง'})
   const taker = await colleague('ก้าว หน้าดี')

@@ -55,7 +55,7 @@ test('until a document of the case is formally delivered to the accused, the acc
   t.notRegex((await accused.get('/')).text, /integrity(?!\/(gifts|own)")|id="notes".*integrity/s)
 })
 
-test('once served, the accused can read the served documents, their own statements, and only the result of the report', async (t) => {
+test('once documents are formally delivered, the accused can read those documents, their own statements, and only the outcome of the inquiry report', async (t) => {
   const {accused, other, readBy, put, paper, papers, his, hers} = await inquiry(t)
   await put('order-served', byHand, undefined, his)
   await paper('change', 'members-changed', {members: [], chairBelowAccused: false})

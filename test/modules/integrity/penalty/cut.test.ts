@@ -2,7 +2,7 @@ import test from 'ava'
 import fc from 'fast-check'
 import {calculateSalaryCut} from '#modules/integrity/penalty/penalty.ts'
 
-test('4 % of 28,455 baht is a cut of 1,130 a month', (t) => {
+test('a 4 % deduction from a salary of 28,455 baht is 1,130 baht a month', (t) => {
   t.is(calculateSalaryCut(2_845_500, 4, 1000), 113_000)
 })
 

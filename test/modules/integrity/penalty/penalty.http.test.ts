@@ -131,7 +131,7 @@ test('a dismissal order ends the official’s service and user roles, and cites 
   t.deepEqual(await grants.where('revokedAt', 'is', null).execute(), [])
 })
 
-test('a penalty on an NACC finding can be challenged in court, and unusual wealth requires expulsion without a resolution', async (t) => {
+test('a penalty based on an anti-corruption commission finding cites the right to go to court, and a finding of unusual wealth requires expulsion without a resolution', async (t) => {
   const {begun, colleague} = await setUpDisciplinaryDecisionOffice(t)
   const found = await begun('serious')
   const rich = await begun('serious', await colleague('ร่ำ รวยผิด'))

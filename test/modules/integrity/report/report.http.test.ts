@@ -96,7 +96,7 @@ test('a complaint is hidden from the office holders it names, and the complainan
   t.is((await chief.get(later.address)).status, 404)
 })
 
-test('a complaint sent on Friday night is received on Monday, but can be worked on earlier', async (t) => {
+test('a complaint submitted on Friday night gets Monday as its receipt date, but staff can record steps before Monday', async (t) => {
   const {deps, head, report} = await setUpComplaintPortal(t)
   const {now} = deps.clock
   deps.clock.now = () => '2027-01-15T15:00:00.000Z'
@@ -117,7 +117,7 @@ test('the same complaint sent five times creates one docket, and each receipt co
     t.like((await nobody.postJson(follow, {code: code.toLowerCase().replaceAll('-', ' ')})).json(), {reference})
 })
 
-test('the progress page follows a merged docket and shows only what was written for this complainant', async (t) => {
+test('after a complaint is merged, the complainant’s progress page shows the status of the surviving docket, but no messages meant for other complainants', async (t) => {
   const {deps, head, bySystem, docket, report} = await setUpComplaintPortal(t)
   const {id, visitor, reference} = await report(namedComplainantInput)
   const first = await docket()

@@ -122,14 +122,14 @@ test('a case can be sent to the committee again after its item is defeated, only
   await again('refused')
 })
 
-test('the item of an accused who dies leaves the agenda', async (t) => {
+test('recording the death of the accused withdraws the case’s item from the committee’s agenda', async (t) => {
   const {put, accusedIds, page, secretary, item} = await inRoom(t)
   await put('accused-died', {}, undefined, accusedIds[0])
   t.like(await page(), {state: 'accused-died', next: {length: 0}})
   t.regex((await secretary.getJson(item)).json().badge.label, /ถอน/)
 })
 
-test('the resolution of a department is recorded from its letter, with the scan', async (t) => {
+test('a resolution of a central department’s committee is recorded with the number, date and scan of the department’s letter', async (t) => {
   const {docket, officer, deps} = await docketOffice(t)
   const {id, put, send: step, page, accusedIds} = await docket()
   await put('screened', {end: 'ours', proposedOn: '2026-10-02'})
@@ -148,7 +148,7 @@ test('the resolution of a department is recorded from its letter, with the scan'
   t.deepEqual(await deps.db.selectFrom('agendaOffer').select('id').execute(), [])
 })
 
-test('an NACC finding can be sent to the sub-commission once one exists, but a finding of unusual wealth cannot', async (t) => {
+test('an anti-corruption commission finding can be sent to the civil service sub-commission once one is set up, but a finding of unusual wealth cannot', async (t) => {
   const {docket, deps, province} = await docketOffice(t)
   const found = async (finder: 'nacc' | 'nacc-unusual-wealth') => {
     const made = await docket()
@@ -174,7 +174,7 @@ test('the secretary sees a docket’s agenda proposal, but not through an API to
   t.is((await (await createApiClient(secretary)).get('/meetings/offers')).json().total, 0)
 })
 
-test('the docket quotes a defeated motion as defeated, and follows a corrected meeting number', async (t) => {
+test('the docket records a defeated committee motion as defeated, and shows the new meeting number after that number is corrected', async (t) => {
   const {held, item, secretary, deps} = await inRoom(t)
   const answers = deps.db.selectFrom('docketStep').select(['letter', 'words']).where('kind', '=', 'committee-answered')
   await held.resolve(item, {way: 'show', for: '1', against: '4', instead: 'ให้สอบสวนเพิ่มเติม'})

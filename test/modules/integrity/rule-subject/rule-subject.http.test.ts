@@ -8,7 +8,7 @@ type Line = {href: string; outcome: string; rule: {id: string}; record: {label: 
 
 const ruleName = ({rule, outcome}: Line) => `${rule.id.split('/')[1]} ${outcome}`
 
-test('the compliance results of a docket and of each accused follow its steps and appear on its page', async (t) => {
+test('the compliance results of a docket and of each accused are updated as steps are recorded, and appear on the docket’s page', async (t) => {
   const {deps, docket, accused, colleague, officer, chief} = await docketOffice(t)
   const {put, page, accusedIds, reference, address} = await docket({}, [accused, await colleague('ร่วม กระทำ')])
   const [him = '', other = ''] = accusedIds
@@ -49,7 +49,7 @@ test('the compliance results of a docket and of each accused follow its steps an
   ])
 })
 
-test('no count, event or job reveals a docket to a user who may not read it', async (t) => {
+test('compliance totals, audit trail events and job lists do not reveal a docket to a user who may not read it', async (t) => {
   const {deps, docket, colleague, head, governor, chief} = await docketOffice(t)
   const administrator = await colleague('ดูแล ระบบ', ['administrator'])
   const auditor = await colleague('ตรวจ สอบ', ['chief-auditor'])

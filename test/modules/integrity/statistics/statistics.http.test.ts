@@ -109,7 +109,7 @@ test('the complaint statistics that a user sees do not change when a case that i
   for (const end of ['', '/print', '/export.xlsx', '/ministry.xlsx']) t.is((await idle.get(at + end)).status, 404)
 })
 
-test('auditors see only completed years, as of their last day, without small counts or names', async (t) => {
+test('auditors see complaint statistics only for completed years, as of each year’s last day, without small counts or names', async (t) => {
   const {auditor, came} = await year(t)
   t.deepEqual(await tablesFor(auditor, 'report=ita'), {corruption: ['รวม 4 * *']})
   for (const path of [at, `${at}/print`]) {
@@ -188,7 +188,7 @@ test('the query count does not grow with the number of dockets', async (t) => {
   t.is(await asked(), few)
 })
 
-test('the public page counts corruption and abuse of duty, and names the categories that it leaves out', async (t) => {
+test('the public complaint statistics count only corruption and abuse of duty, and name the categories that are excluded', async (t) => {
   const office = await docketOffice(t)
   await setRecordsBeginDate(office.deps, 'records.complaints', '2019-10-01')
   const totals: Record<string, string | undefined> = {}

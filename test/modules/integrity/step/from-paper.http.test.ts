@@ -16,7 +16,7 @@ import {createApiClient} from '../../../support/services/tokens.ts'
 
 const dated = {onDay: '5/11/2569', letter: '2101/2569'}
 
-test('a head of HR working alone can enter a September case in January without causing a breach', async (t) => {
+test('a head of HR working alone can enter in January a case handled on paper since September, without causing a compliance breach', async (t) => {
   const {deps, as, start, addUnits} = await setUpEmptyInstallation(t, {today: '2027-01-25'})
   await start()
   const {named} = await addUnits()

@@ -35,20 +35,23 @@ async function acceptsEarlierText(t: ExecutionContext, deps: Deps, present: RegE
   await store(step.paper)
 }
 
-once('a memorandum names its proposer’s post and unit, and a letter has unit and telephone at its foot', async (t) => {
-  const {caseOf, bySystem} = await setUpDisciplinaryInquiryOffice(t)
-  await bySystem((tx) =>
-    changeSettings(tx, 'ตั้งค่า', {'office.name': 'สำนักงานจังหวัดมุกดาหาร', 'office.phone': '0 4200 0000'}),
-  )
-  const {take, paper} = await caseOf(null)
-  await take('grounds-decided', {grounds: 'serious', words: 'มีหลักฐาน'})
-  t.regex(
-    await paper('grounds-decided'),
-    /ส่วนราชการ<\/strong> สำนักงานคลัง.*เรียน<\/strong> ผู้ว่าราชการจังหวัดมุกดาหาร.*รับเรื่อง\)<\/p>\s*<p>นักวิชาการเงิน/s,
-  )
-  await take('told', {what: 'receipt'})
-  t.regex(await paper('told'), /สำนักงานคลังจังหวัดมุกดาหาร\s*<br>\s*โทร\. 0 4200 0000/)
-})
+once(
+  'a memorandum shows its submitter’s position and unit, and a letter shows the unit and telephone number in its footer',
+  async (t) => {
+    const {caseOf, bySystem} = await setUpDisciplinaryInquiryOffice(t)
+    await bySystem((tx) =>
+      changeSettings(tx, 'ตั้งค่า', {'office.name': 'สำนักงานจังหวัดมุกดาหาร', 'office.phone': '0 4200 0000'}),
+    )
+    const {take, paper} = await caseOf(null)
+    await take('grounds-decided', {grounds: 'serious', words: 'มีหลักฐาน'})
+    t.regex(
+      await paper('grounds-decided'),
+      /ส่วนราชการ<\/strong> สำนักงานคลัง.*เรียน<\/strong> ผู้ว่าราชการจังหวัดมุกดาหาร.*รับเรื่อง\)<\/p>\s*<p>นักวิชาการเงิน/s,
+    )
+    await take('told', {what: 'receipt'})
+    t.regex(await paper('told'), /สำนักงานคลังจังหวัดมุกดาหาร\s*<br>\s*โทร\. 0 4200 0000/)
+  },
+)
 
 once(
   'the inquiry’s chair signs a request for more time, and an order that decides an objection does not mention the deadline for deciding it',
@@ -128,13 +131,16 @@ once(
   },
 )
 
-once('an odd number of committee signatures puts the last one in a regular signature row', async (t) => {
-  const {appoint, take, meeting, paper} = await (await setUpDisciplinaryInquiryOffice(t)).caseOf()
-  await appoint()
-  await take('meeting', await meeting('first'))
-  const rows = (await paper('meeting')).split('class="sign-lines"').slice(1)
-  t.deepEqual(
-    rows.map((row) => row.match(/class="sign-line"/g)?.length),
-    [2, 1],
-  )
-})
+once(
+  'with three committee members, the meeting record prints two signatures in the first row and the third in a second row of the same style',
+  async (t) => {
+    const {appoint, take, meeting, paper} = await (await setUpDisciplinaryInquiryOffice(t)).caseOf()
+    await appoint()
+    await take('meeting', await meeting('first'))
+    const rows = (await paper('meeting')).split('class="sign-lines"').slice(1)
+    t.deepEqual(
+      rows.map((row) => row.match(/class="sign-line"/g)?.length),
+      [2, 1],
+    )
+  },
+)

@@ -24,7 +24,7 @@ async function changedLetter(t: ExecutionContext) {
   return {officer, governor, paper, number, formOf}
 }
 
-test('a letter keeps its scan and the signer’s changes when it gets a number and another date', async (t) => {
+test('an issued letter keeps its scan and the signer’s text changes when its document number is added and its signing date is changed', async (t) => {
   const {officer, governor, paper, number} = await changedLetter(t)
   t.like(await readPrefilledFields(officer, number), {signerChanges})
   t.is((await officer.post(number, {letter: 'มห 7', signedOn: '14/1/2570'})).status, 303)
@@ -58,7 +58,7 @@ test('the note of a signer’s changes to a gift report is kept when the gift is
   t.notRegex(await printedText(officer, `${path}/print`), warning)
 })
 
-test('the memorandum of a letter introduces the draft and asks for the signature', async (t) => {
+test('the covering memorandum for an outgoing letter quotes the draft letter and asks the approver to sign it', async (t) => {
   const {minor, officer} = await setUpDisciplinaryDecisionOffice(t)
   const {take, send, page} = await minor()
   await take('penalty-ordered', salaryDeductionInput)

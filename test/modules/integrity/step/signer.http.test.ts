@@ -125,7 +125,7 @@ test('an auditor whom a case accuses or names sees none of its alerts', async (t
   t.deepEqual(counts, [0, 0, 1])
 })
 
-test('the secretary verifies the dismissal of a case against the chief auditor, who sees nothing of it', async (t) => {
+test('the committee secretary verifies the paper decision to drop a case against the chief auditor, and the chief auditor cannot see that verification', async (t) => {
   const {auditor, secretary, path, record, state} = await withCase(t, 'auditor')
   const sent = await record('screened', dismissComplaintInput)
   await assertUnaware(t, auditor, sent.location ?? '')
@@ -142,7 +142,7 @@ test('dropping a case that mentions the chief auditor needs a second person’s 
   await confirmAsSecondPerson(secretary.client, sent)
 })
 
-test('a secretary named in the complaint is not asked to verify the scan, and the Chief can verify it once given an account', async (t) => {
+test('a committee secretary named in a complaint is not asked to verify the decision’s scan, and the Chief of the Provincial Office can verify it once given an account', async (t) => {
   const {hr, secretary, chief, account, record} = await withCase(t, 'auditor', {what: 'ร่วมกับ นายวาระ ประชุมดี'})
   const sent = await record('screened', dismissComplaintInput)
   await assertUnaware(t, secretary, sent.location ?? '')
@@ -220,7 +220,7 @@ test('HR staff cannot record themselves as the chief auditor’s relative; recor
   t.is(await bars(), 0)
 })
 
-test('the chief auditor’s dismissal of a case against HR needs the secretary’s verification, whatever its date', async (t) => {
+test('the chief auditor’s paper decision to drop a case against HR needs verification by the committee secretary, even if the decision is backdated', async (t) => {
   const {hr, secretary, record, state} = await withCase(t, 'hr')
   const sent = await record('screened', {...dismissComplaintInput, onDay: '4/9/2569'})
   await assertUnaware(t, hr, sent.location ?? '')

@@ -9,7 +9,7 @@ import {
 } from '../../../support/performance/agreements.ts'
 import {signRequestOnScreen} from '../../../support/services/paper-office.ts'
 
-test('HR drafts the agreement of an agency; its head signs, then the governor, and it is in force', async (t) => {
+test('an agency’s performance agreement drafted by HR comes into force after the agency head and then the governor sign it', async (t) => {
   const office = await setUpAgreementOffice(t)
   const {hr, head, governor, deps} = office
   const pagePath = await office.drafted()

@@ -63,7 +63,7 @@ test('an indicator weight that an agency changed is shown as differing from the 
   t.deepEqual(await deviations(), [])
 })
 
-test('an indicator that the agency removes is shown as left out, and one that HR removes is not', async (t) => {
+test('an assigned indicator that the agency removes from its agreement is listed as a deviation, but an indicator that HR removes is not', async (t) => {
   const {hr, head, first, deviations, cascade} = await cascaded(t)
   await postExpectingRedirect(t, head.client, `${(await first()).href}/removal`, {version: '1'})
   t.like(await deviations(), [{asked: '40', offered: 'ไม่รับตัวชี้วัดนี้'}])

@@ -150,7 +150,7 @@ test('the head of two offices has one appraisal and appraises the staff of both,
   t.is((await head.client.get(`${share()}/scores`)).status, 403)
 })
 
-test('government employees have a round of their own for the whole year', async (t) => {
+test('government employees have a separate appraisal round that covers the whole fiscal year', async (t) => {
   const office = await setUpAppraisalOffice(t, {today: '2027-01-15'})
   const {deps, hr, governor, id, head} = office
   const employee = await insertTestOfficial(deps, id(treasuryOfficeName), {

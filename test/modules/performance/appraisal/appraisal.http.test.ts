@@ -408,7 +408,7 @@ test('each user’s Today page shows their appraisal tasks, and every page is va
     }
 })
 
-test('one person has one appraisal for one period, and a round that was never used can be removed', async (t) => {
+test('an official covered by two rounds for the same period gets only one appraisal, and an unused round can be removed', async (t) => {
   const office = await setUpAppraisalOffice(t)
   const {deps, hr, id, official} = office
   const round = await openTestAppraisalRound(t, office)

@@ -50,7 +50,7 @@ test('someone who heads both a group and its parent office is not their own appr
   t.is(listSuperiorsOnDate(place, 'clerk', 'group', round.startsOn).length, 2)
 })
 
-test('a period in which a unit has no head is assigned to the next head, or to the last head if none follows', (t) => {
+test('days on which a unit has no head are attributed to the succeeding head, or to the previous head if there is no successor', (t) => {
   const claims = [
     {from: round.startsOn, to: '2026-11-15', officialId: 'left', rank: 1},
     {from: '2027-01-05', to: round.endsOn, officialId: 'came', rank: 1},

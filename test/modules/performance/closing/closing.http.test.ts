@@ -197,7 +197,7 @@ test('a signed year-end score is not labelled with the reporting period of a rep
   t.deepEqual(await namesPeriod(), [true, true, true, true])
 })
 
-test('the workbook of the dashboard gives the signed score and says that the records have changed', async (t) => {
+test('if results change after the year-end score is signed, the dashboard’s workbook shows the signed score and notes the current score', async (t) => {
   const {hr, assess, approve} = await reportedYear(t)
   await assess('80')
   await approve()

@@ -211,7 +211,7 @@ test('a user who may read no agreement gets 404 for the dashboard', async (t) =>
   t.is((await (await as({roles: ['administrator']})).get('/agreements/dashboard')).status, 404)
 })
 
-test('the dashboard costs the same number of queries however many agreements there are', async (t) => {
+test('the dashboard runs the same number of queries however many agreements there are', async (t) => {
   const {deps, id, as} = await house(t)
   const governor = await as({roles: ['governor']})
   const queries = countQueries(deps)

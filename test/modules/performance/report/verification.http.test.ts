@@ -74,7 +74,7 @@ test('a report goes from draft to submitted, and is then verified or returned by
   t.like(await readAgreementPage(clerk, report), {state: 'sent', notice: null, verifiedBy: null})
 })
 
-test('nobody in HR verifies the report on an agreement of their own', async (t) => {
+test('an HR user cannot verify the progress report of an agreement for which they are the responsible party', async (t) => {
   const {hr, signed, step, send, deps} = await setUpAgreementResultsOffice(t)
   const report = `${await signed()}/reports/6`
   await postResultsGrid(hr, report, complete)

@@ -112,7 +112,7 @@ test('an official who transfers out of the province and back is reported as both
     t.is(await readCount(desk, 'hr-report', 2570, label), 1, label)
 })
 
-test('the HR plan counts the post of a retiree as vacant from the retirement date, also without an order', async (t) => {
+test('the HR plan counts a retiring official’s position as vacant from the retirement date, even if no retirement order is recorded', async (t) => {
   const desk = await setUpPersonnelOrderOffice(t)
   const {deps, hr, treasury} = desk
   for (const [positionNumber, birthDate] of Object.entries({901: '1967-03-01', 902: '1988-03-05'})) {

@@ -65,7 +65,7 @@ async function cancelled(t: ExecutionContext) {
 }
 
 for (const today of ['2027-01-15', '2027-03-01', '2027-06-01'])
-  test(`after a cancelled transfer, a task remains until authorised users return the handed-over role and seat, on ${today}`, async (t) => {
+  test(`after a transfer is cancelled, a task remains until authorised users return the handed-over role and committee seat to the official (today: ${today})`, async (t) => {
     const {deps, secretary, admin, hr, officialId, committee, path, confirm} = await cancelled(t)
     deps.clock.today = () => today
     await scheduleJob(deps.db, {kind: 'personnel.hand-over'})
@@ -100,7 +100,7 @@ for (const today of ['2027-01-15', '2027-03-01', '2027-06-01'])
   })
 
 for (const outcome of ['keep', 'returned'])
-  test(`other work handed over under a cancelled order remains a task until it is marked as ${outcome}`, async (t) => {
+  test(`work handed over under an order that is later cancelled remains a task until its outcome is recorded as "${outcome}"`, async (t) => {
     const o = await setUpWorkHandoverOffice(t, {team: {dated: true}})
     const at = await o.order({kind: 'resign'})
     await o.send(o.chief, {successor: 'มานะ ใจดี'})

@@ -119,7 +119,7 @@ test('a workbook with a missing heading is read once the user maps the column, a
   t.deepEqual(await deps.db.selectFrom('sentTable').select('id').execute(), [])
 })
 
-test('values that empty cells would delete are counted before anything is written', async (t) => {
+test('the import preview counts the stored values that empty cells would delete', async (t) => {
   const {deps, send, hr} = await desk(t)
   const caller = await consoleCaller(deps)
   await importOfficials(deps, caller, await buildPersonnelWorkbook([personnelWorkbookRow(1), personnelWorkbookRow(2)]))

@@ -75,7 +75,7 @@ test('a disk that fills up while an import is applied leaves the register as it 
   t.is(await officials(deps), 1200)
 })
 
-test('a file over the limit is refused before it is read', async (t) => {
+test('an import file above the size limit is rejected before it is read', async (t) => {
   const {deps, client} = await clerk(t)
   const answer = await send(client, Buffer.alloc(100 * 1024 * 1024, 'PK'))
   t.is(answer.status, 413)
@@ -103,7 +103,7 @@ test('a zip bomb is shown as unreadable on the import page', async (t) => {
   t.is(await officials(deps), 0)
 })
 
-test('formulas and scripts in cells are text on every page', async (t) => {
+test('formulas and scripts in imported cells are displayed as plain text on every page', async (t) => {
   const {deps, client} = await clerk(t)
   const script = '<script>alert(1)</script>'
   const formula = '=HYPERLINK("http://example.org";"x")'

@@ -62,7 +62,7 @@ test('a clerk who declared the agency’s leave records complete must still have
   t.like(await row('เอก'), {verdict: 'not-eligible'})
 })
 
-test('an empty cell keeps the stored figure, and the preview shows what is replaced', async (t) => {
+test('in a leave totals import, an empty cell keeps the stored figure, and the preview shows the old and new value of each replaced figure', async (t) => {
   const {clerk, total, figures} = await office(t)
   await total({leaveDays: '26', lateTimes: '1'})
   const preview = await uploadAndPreview(clerk, importOf(), ['ชื่อ-สกุล,ลาป่วย,ลากิจ,มาสาย', 'สมชาย ใจดี,,,2'])

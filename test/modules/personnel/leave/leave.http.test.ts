@@ -289,7 +289,7 @@ test('a holiday announced during approved leave is credited back, with a notice 
   t.like(await balance(self, id, 'vacation'), {used: 3})
 })
 
-test('the clerk records a paper form, corrects it, and undoes a mistake', async (t) => {
+test('a clerk can record leave from a paper form, correct its dates, and withdraw what was recorded by mistake', async (t) => {
   const {self, head, clerk, id} = await setUpOfficeForLeaveTests(t)
   const paper = `${base}/officials/${id}/paper`
   t.is((await post(head, paper, {...flu, ...signed})).status, 403)

@@ -29,7 +29,7 @@ test('uploaded totals are matched by national ID or name, and a later upload kee
   t.is((await clerk.get(`${winter}/import/example.xlsx`)).status, 200)
 })
 
-test('a workbook with wrong rows records nothing, and names each of them', async (t) => {
+test('a leave totals workbook with invalid rows saves nothing, and the error lists each invalid row', async (t) => {
   const {deps, as, treasury, named} = await setUpOfficeForLeaveTests(t, {nationalId: fakeNationalId(7)})
   await insertTestOfficial(deps, named('กลุ่มงานปกครอง').id, {nationalId: fakeNationalId(8)})
   await insertTestOfficial(deps, treasury, {nationalId: fakeNationalId(9)})

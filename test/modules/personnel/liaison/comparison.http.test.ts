@@ -66,7 +66,7 @@ test('a DPIS export is compared with the register field by field, and people fou
   t.false(JSON.stringify(await deps.db.selectFrom('difference').selectAll().execute()).includes(fakeNationalId(9)))
 })
 
-test('a cell that cannot be read is named, and the rest of its row is compared', async (t) => {
+test('a comparison with the national personnel system lists each unreadable cell by row and column, and still compares the rest of the row', async (t) => {
   const {compare, shown, page} = await desk(t)
   const at = await compare([
     {...same, birth_date: '31/2/2531', per_salary: '26000'},

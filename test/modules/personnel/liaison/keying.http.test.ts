@@ -53,7 +53,7 @@ test('a letter from the Office of the Civil Service Commission stays in HR’s t
   t.notRegex((await hr.get('/')).text, /สำรวจกำลังคน/)
 })
 
-test('an OCSC letter is registered only once, even if submitted concurrently or with Thai digits', async (t) => {
+test('a Civil Service Commission letter is registered only once, even if submitted concurrently or with Thai digits', async (t) => {
   const {hr} = await setUpPersonnelOrderOffice(t)
   const enter = async (number: string) =>
     (await hr.post(`${letters}/new`, {number, title: 'สำรวจกำลังคน', datedOn: '5/1/2570'})).status

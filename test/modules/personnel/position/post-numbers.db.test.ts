@@ -98,7 +98,7 @@ test('an import warns that two officials share a position number only if they ar
   t.regex(await warnings([row(4, works, '1'), ...districts, row(7, treasury, '01')]), /^4 .*แถวที่ 3.*\n5 .*ในทะเบียน.*$/)
 })
 
-test('treasury officials with numbers 111 and 116 are not linked to the Provincial Office’s positions with those numbers', async (t) => {
+test('importing treasury officials does not link them to Provincial Office positions that have the same position numbers', async (t) => {
   const {post, bring, links} = await register(t)
   for (const number of ['111', '116']) await post(office, number)
   await bring('00-base.xlsx')

@@ -54,7 +54,7 @@ test('assigning an occupied position is rejected with the holder’s name, and s
   await t.notThrowsAsync(move(other, '1'))
 })
 
-test('a frozen or abolished post cannot be filled', async (t) => {
+test('an official cannot be assigned to a frozen or abolished position', async (t) => {
   const {deps, named, act, post, move} = await office(t)
   const official = await insertTestOfficial(deps, named(treasury).id, {positionNumber: '1'})
   const input = {since: deps.clock.today(), reason: 'มติ', version: 1}

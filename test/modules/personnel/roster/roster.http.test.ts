@@ -124,7 +124,7 @@ test('a column that the reader may not read is neither offered nor shown, and ca
   for (const path of [lists, `${lists}/choice`, statistics]) t.is((await plain.get(path)).status, 404, path)
 })
 
-test('the governor cannot find a birthday by asking for ages day by day', async (t) => {
+test('the governor cannot infer an official’s birthday by listing ages as of consecutive dates', async (t) => {
   const {as, add} = await setUpStaffListOffice(t)
   await add('กมล', {birthDate: '5/3/2531'})
   const governor = await as('governor')

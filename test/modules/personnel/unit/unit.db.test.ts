@@ -225,7 +225,7 @@ test('merging a unit moves its staff and subunits to the target unit from the me
   })
 })
 
-test('a unit is not merged into itself, into one below it, or into another province', async (t) => {
+test('a unit cannot be merged into itself or into one of its subunits', async (t) => {
   const {deps, named, caller} = await office(t)
   const merge = (intoId: string) =>
     doing(deps, caller, (tx) => mergeUnit(tx, named(health).id, {intoId, since: today, version: 1}))

@@ -86,7 +86,7 @@ test('alternative names of staff categories are accepted, and an empty cell mean
   t.deepEqual(listTestRowErrors({ประเภทบุคลากร: 'อาสาสมัคร'}), [['ประเภทบุคลากร', 'workbook.personnelType.unknown']])
 })
 
-test('a civil servant needs post number, position, type and level', (t) => {
+test('a civil servant’s row is rejected without a position number, title, type or level, but a government employee’s row is not', (t) => {
   for (const heading of ['เลขที่ตำแหน่ง', 'ตำแหน่ง', 'ประเภทตำแหน่ง', 'ระดับ'])
     t.deepEqual(listTestRowErrors({[heading]: null}), [[heading, 'workbook.cell.missing']])
   t.true(listTestRowHints({ประเภทตำแหน่ง: null})[0]?.includes('วิชาการ'))

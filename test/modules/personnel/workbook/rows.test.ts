@@ -143,7 +143,7 @@ test('in a text column, numbers are read as text and dates are rejected', (t) =>
   t.deepEqual(listTestRowErrors({เลขที่ตำแหน่ง: {date: '2026-03-12'}}), [['เลขที่ตำแหน่ง', 'workbook.cell.dateAsText']])
 })
 
-test('a text longer than 255 characters is refused, one of 255 is not', (t) => {
+test('a cell with more than 255 characters is rejected, and a cell with exactly 255 is accepted', (t) => {
   t.is(readTestOfficial({ตำแหน่ง: 'ก'.repeat(255)}).positionTitle?.length, 255)
   t.deepEqual(listTestRowErrors({ตำแหน่ง: 'ก'.repeat(256)}), [['ตำแหน่ง', 'workbook.cell.tooLong']])
 })

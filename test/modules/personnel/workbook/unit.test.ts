@@ -3,7 +3,7 @@ import {listTestRowErrors, listTestRowHints, readTestOfficial, readTestRows} fro
 
 const unitOf = (unit: string, group: string | null = null) => readTestOfficial({หน่วยงาน: unit, กลุ่มงาน: group}).unitId
 
-test('a unit is found by name, abbreviation and everyday abbreviations, whatever the spaces', (t) => {
+test('a unit is matched by its full name, official abbreviation or common abbreviations, ignoring spaces', (t) => {
   for (const written of [
     'สำนักงานคลังจังหวัดมุกดาหาร',
     ' สำนักงานคลัง จังหวัด มุกดาหาร',

@@ -87,7 +87,7 @@ test('when an account gets a role, a single sign-on identity that was linked wit
   t.is((await browser().signOn(pid)).at.pathname, proof)
 })
 
-test('a session opened through a personnel file’s national ID ends when the account is unlinked from that file', async (t) => {
+test('a single sign-on session that was matched by a personnel file’s national ID ends when the account is unlinked from that file', async (t) => {
   const {deps, pid, browser, somchai, admin} = await setUpSignOnOffice(t)
   const his = browser()
   await his.signOn(pid)

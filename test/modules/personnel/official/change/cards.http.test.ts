@@ -75,7 +75,7 @@ test('if editing one section of a personnel file makes a field in another sectio
 })
 
 for (const card of ['person', ''])
-  test(`a birth date that was corrected meanwhile survives saving ${card ? 'a card' : 'the whole form'}`, async (t) => {
+  test(`saving ${card ? 'one section’s form' : 'the full edit form'} does not overwrite a birth date that was corrected after the form was opened`, async (t) => {
     const {client, id, row, openCard} = await hrOffice(t)
     const {send} = await openCard(card)
     await postOfficialCorrection(client, id, {birthDate: '5/3/2532'})
@@ -83,7 +83,7 @@ for (const card of ['person', ''])
     t.like(await row(), {birthDate: '1989-03-05', retiresOn: '2049-10-01', phone: '042-111-111'})
   })
 
-test('two changes to one posting conflict, and the conflict lists only what the other person changed', async (t) => {
+test('concurrent edits to an official’s posting cause a conflict that lists only the posting fields that the other user changed', async (t) => {
   const {client, id, openCard} = await hrOffice(t)
   const {send} = await openCard('post')
   await postOfficialCorrection(client, id, {positionNumber: '77', postingManner: 'correction', phone: '042-111-111'})
@@ -118,7 +118,7 @@ test('the telephone number and email address have their own section and edit for
   t.is((await row()).phone, '042-111-111')
 })
 
-test('the personnel file and the official’s Today link to the leave balance', async (t) => {
+test('both the personnel file and the official’s own Today page link to the leave balance', async (t) => {
   const {deps, nobody, client, id, path} = await hrOffice(t)
   const href = `/personnel/leave/officials/${id}`
   t.true((await client.get(path)).text.includes(`href="${href}">วันลาคงเหลือ`))

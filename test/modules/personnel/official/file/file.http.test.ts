@@ -185,7 +185,7 @@ test('a national ID is revealed once per request to an authorised user, and the 
   t.is(own.json().identity.revealed, '9-0000-00000-01-2')
 })
 
-test('a file costs the same number of queries however long its history is', async (t) => {
+test('a personnel file’s page runs the same number of queries however long its history is', async (t) => {
   const at = await register(t)
   const client = await at.as('hr-head', at.provinceId)
   const queries = countQueries(at.deps)

@@ -32,7 +32,7 @@ test('importing an export of the register changes nothing', async (t) => {
   t.like(again, {read: 3, unchanged: 3, changed: 0, refused: 0, warnings: []})
 })
 
-test('an export of an earlier day shows what was true then', async (t) => {
+test('an export as of a past date contains the officials and values that applied on that date', async (t) => {
   const deps = await testDeps(t)
   await insertExampleUnits(deps)
   const caller = await consoleCaller(deps)

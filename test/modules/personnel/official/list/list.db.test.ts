@@ -124,7 +124,7 @@ async function callerOf(deps: Deps, units: SeededUnits, role: Role, unit: string
 }
 
 for (const own of [false, true])
-  test(`for every role, the list shows exactly the officials that the row-level permission allows${own ? ', and himself' : ''}`, async (t) => {
+  test(`for every role, the list shows exactly the officials that the row-level permission allows${own ? ', including the user’s own record' : ''}`, async (t) => {
     const {deps, units, rows} = await register(t)
     for (const [at, [role, unit]] of scopes.entries()) {
       const self = own ? (rows[at * 3]?.id ?? null) : null

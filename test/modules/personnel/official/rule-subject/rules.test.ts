@@ -27,7 +27,7 @@ const amiss = {
 
 for (const rule of [...catalogue.rules.values()].filter(({subject}) => subject === officialSubjectDefinition))
   for (const personnelType of [undefined, ...personnelTypes])
-    test(`${rule.id} is breached only if it applies to ${personnelType ?? 'an unnamed kind of staff'}`, async (t) => {
+    test(`with non-compliant facts, ${rule.id} is breached only if it covers the staff category (${personnelType ?? 'not specified'})`, async (t) => {
       const civil = personnelType === undefined || personnelType === 'ข้าราชการ'
       const facts = personnelType ? {...amiss, personnelType} : amiss
       const {outcome} = await evaluateRule(catalogue, rule.id, {asOf, facts, calendar})
@@ -48,7 +48,7 @@ test('an official born on 1 October retires on their 60th birthday, and one born
   t.is(retirementDay('1949-10-02', 60), '2010-10-01')
 })
 
-test('the retirement day is the first 1 October on or after the birthday at 60', (t) => {
+test('the retirement date is the first 1 October on or after the 60th birthday', (t) => {
   const birthDates = fc.integer({min: 0, max: 36_500}).map((days) => addDays('1930-01-01', days))
   fc.assert(
     fc.property(birthDates, (birthDate) => {

@@ -119,7 +119,7 @@ test('a draft order cannot be discarded by an HR officer who is named in it', as
   t.is((await client.post(`${back}/discard`, input)).status, 303)
 })
 
-test('an HR officer cannot cancel an order that names them by pointing a colleague’s cancellation draft at it', async (t) => {
+test('an HR officer who changes a cancellation draft to target an order that names them cannot put that cancellation into force', async (t) => {
   const {deps, client, official, own, recorded} = await house(t)
   const {at: harmless} = await recorded({number: '1'})
   const {at} = await recorded({number: '2'})

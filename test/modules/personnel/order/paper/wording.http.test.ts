@@ -177,7 +177,7 @@ test('HR rewords a certificate, the retirement announcement and a handover, and 
   t.is((await hr.get(`${certificate}?as=scan`)).status, 200)
 })
 
-test('a removal order after probation states the legal remedy, unless it was submitted without that sentence', async (t) => {
+test('an order that removes an official for failing probation states how to challenge it, unless it was submitted without that sentence', async (t) => {
   const {deps, hr, drafted, propose} = await office(t)
   const {at} = await drafted('probation-failed')
   const remedy = /หากไม่เห็นด้วยกับคำสั่งนี้.*?ที่กฎหมายกำหนด/

@@ -51,7 +51,7 @@ const answers = async (client: Client, place: string): Promise<Record<string, st
   }
 }
 
-test('a draft promotion by the governor breaches the rule until it cites a delegation', async (t) => {
+test('a draft promotion order by the governor breaches the rule on appointing authority until it cites a delegation from the department', async (t) => {
   const all = await house(t)
   const {deps, hr, as} = all
   const order = await drafted(all, {kind: 'promote', delegationCited: 'no'}, {...line, toPositionLevel: 'ชำนาญการพิเศษ'})
@@ -140,7 +140,7 @@ test('a resignation is checked for 30 days’ notice, and checked again when its
   t.is((await said(hr, order))[0]?.outcome, 'met')
 })
 
-test('a backdated resignation letter appears in the recorded-later list, and a date far in the past needs confirmation', async (t) => {
+test('a backdated resignation letter appears in the auditors’ list of backdated entries, and a date far in the past needs confirmation', async (t) => {
   const all = await house(t)
   const {deps, hr, as} = all
   await drafted(all, {kind: 'resign'}, {submittedOn: '10/1/2570', heldDays: '0', politicalOrElection: 'no'})

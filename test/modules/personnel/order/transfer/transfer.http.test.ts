@@ -18,7 +18,7 @@ async function house(t: ExecutionContext) {
   return {...desk, toUnitId, belongs, addPost}
 }
 
-test('a department entry created by an order cannot be corrected or removed manually', async (t) => {
+test('a personnel file entry for the official’s department cannot be corrected or removed manually if an order created it', async (t) => {
   const {addPost, inForce, hr, official, belongs} = await house(t)
   await addPost()
   await inForce({kind: 'transfer'}, {toPositionNumber: '55'})
