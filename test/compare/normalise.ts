@@ -63,11 +63,19 @@ export function normaliseResponse(text: string, starts: ReadonlySet<string>): st
     /((?:after|before)(?:=|&#x3D;|%3D))([\w-]{35,})/g,
     (_, name, cursor) => name + cursorText(cursor),
   )
+  plain = plain.replace(/(name="baseline" value="|baseline: ")(\d+)\.([\w-]+)/g, maskBaselineValues)
   for (const [pattern, replacement] of random) plain = plain.replace(pattern, replacement)
   // The page that shows the data folder also shows the free disk space and the database size, which vary.
   if (plain.includes('/data/demo')) plain = plain.replace(/\d+\.\d [MG]B/g, '{size}')
   return plain.split('\n')
 }
+
+/**
+ * Masks the hashes in a form's baseline, and keeps its version and its number of fields. The hashes of the values depend
+ * on a random key, and the names of some fields contain IDs.
+ */
+const maskBaselineValues = (_: string, start: string, version: string, hashes: string): string =>
+  `${start}${version}.{${hashes.length / 12} fields}`
 
 /** Decodes a pagination cursor and masks its ID, so that the rest of the cursor can be compared. */
 const cursorText = (cursor: string): string =>
